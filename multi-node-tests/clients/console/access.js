@@ -164,7 +164,17 @@ async function abortTransaction(tab) {
 }
 
 async function signOut(tab) {
+  const { refreshToken } = JSON.parse(await tab.page.evaluate(() => sessionStorage.getItem('ottla.renewal')));
+  await setMode('revocation-fails');
   await tab.press('Sign out');
+  await tab.sees('The refresh token was not revoked');
+  assert.equal(await grants('revoked'), 1);
+  const replay = await fetch(`${url}/console/sign-in`, {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ refresh_token: refreshToken }),
+  });
+  assert.equal(replay.status, 400);
   await tab.page.reload();
   await tab.sees(SIGN_IN);
   assert.equal(await tab.page.evaluate(() => sessionStorage.length + Number('ottla.uses-issuer' in localStorage)), 0);

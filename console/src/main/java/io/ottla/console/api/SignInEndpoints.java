@@ -17,10 +17,11 @@ import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.OpenApi;
 import io.ottla.web.endpoint.Right;
+import io.ottla.web.peer.NodeKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The sign-in through OpenID Connect. Anybody may call it, so it has threads of its own. */
+/** The sign-in and sign-out through OpenID Connect. Anybody may call it, so it has threads of its own. */
 public final class SignInEndpoints implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int QUEUED_CALLS = 32;
@@ -31,6 +32,7 @@ public final class SignInEndpoints implements AutoCloseable {
             QUEUED_CALLS,
             "This node has too many sign-ins; retry, or use another node",
             Backend.TIMEOUT);
+    private final PartContext node;
     private final List<Endpoint> endpoints;
     private final Route route;
 
@@ -38,6 +40,7 @@ public final class SignInEndpoints implements AutoCloseable {
 
     /** Starts no thread. */
     public SignInEndpoints(PartContext node) {
+        this.node = node;
         endpoints = List.of(
                 Endpoint.get(
                                 ConsoleRequests.SIGN_IN,
@@ -48,9 +51,16 @@ public final class SignInEndpoints implements AutoCloseable {
                 Endpoint.post(
                                 ConsoleRequests.SIGN_IN,
                                 "Exchange a code or a refresh token for a bearer token",
-                                Endpoint.blockingWithBody(pool, SignInEndpoints::exchange))
+                                Endpoint.blockingWithBody(pool, this::exchange))
                         .taking("ConsoleSignInGrant")
                         .answering("ConsoleSignIn")
+                        .needs(Right.NONE),
+                Endpoint.post(
+                                ConsoleRequests.SIGN_OUT,
+                                "Revoke a refresh token at the issuer",
+                                Endpoint.blockingWithBody(pool, this::signOut))
+                        .taking("ConsoleSignOut")
+                        .answering("ConsoleDone")
                         .needs(Right.NONE));
         route = new Endpoints(node.system(), node.observer(), endpoints).route();
     }
@@ -70,14 +80,25 @@ public final class SignInEndpoints implements AutoCloseable {
                 new Offer(OidcSignIn.of(call.request()).map(OidcSignIn::start).orElse(null)));
     }
 
-    private static HttpResponse exchange(Call call, ByteString body) {
-        OidcSignIn signIn = OidcSignIn.of(call.request())
+    private static OidcSignIn signIn(Call call) {
+        return OidcSignIn.of(call.request())
                 .orElseThrow(() -> HttpError.of(404, "This node has no ottla.http.oidc.client.id"));
+    }
+
+    private HttpResponse signOut(Call call, ByteString body) {
+        signIn(call).signOut(node.peers().key(), ChangeRequest.of(body).text("refresh_token"));
+        return respond(ChangeRequest.DONE);
+    }
+
+    private HttpResponse exchange(Call call, ByteString body) {
+        OidcSignIn signIn = signIn(call);
+        NodeKey key = node.peers().key();
         ChangeRequest grant = ChangeRequest.of(body);
         return respond(
                 grant.has("refresh_token")
-                        ? signIn.renew(grant.text("refresh_token"))
+                        ? signIn.renew(key, grant.text("refresh_token"))
                         : signIn.redeem(
+                                key,
                                 grant.text("code"),
                                 grant.text("code_verifier"),
                                 grant.text("redirect_uri"),

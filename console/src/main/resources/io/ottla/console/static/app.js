@@ -22,7 +22,7 @@ function Connecting() {
 function App() {
   const current = session.use();
   if (!current) return h(Connecting);
-  return current.signedOut ? h(SignInPage) : h(Shell);
+  return current.signedOut ? h(SignInPage, { warning: current.warning }) : h(Shell);
 }
 
 await returnFromIssuer();

@@ -74,11 +74,21 @@ final class LoopbackIssuer implements AutoCloseable {
                                 "authorization_endpoint",
                                 url() + "/authorize",
                                 "token_endpoint",
-                                url() + "/token"));
+                                url() + "/token",
+                                "revocation_endpoint",
+                                url() + "/revoke"));
             case "/keys" -> respond(exchange, 200, Map.of("keys", List.of(publicKey())));
             case "/authorize" -> authorize(exchange, query);
             case "/token" ->
                 token(exchange, form(new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+            case "/revoke" -> {
+                String token = form(new String(exchange.getRequestBody().readAllBytes(), UTF_8))
+                        .get("token");
+                if (refreshTokens.remove(token)) {
+                    grants.merge("revoked", 1, Integer::sum);
+                }
+                respond(exchange, mode.equals("revocation-fails") ? 503 : 200, Map.of());
+            }
             case "/grants" -> respond(exchange, 200, grants);
             case "/mode" -> {
                 mode = query.getOrDefault("is", "");

@@ -12,6 +12,9 @@ public final class ConsoleRequests {
     /** The path by which the console signs in through OpenID Connect. */
     public static final String SIGN_IN = "/console/sign-in";
 
+    /** The path by which it gives its refresh token back. */
+    public static final String SIGN_OUT = "/console/sign-out";
+
     private static final long MAX_SIGN_IN_BYTES = 32 * 1024;
     private static final String JDK_DEFAULT_ACCEPT = "image/gif, image/jpeg";
 
@@ -34,9 +37,10 @@ public final class ConsoleRequests {
                         && request.getUri().path().startsWith(FILES));
     }
 
-    /** Whether the request is part of a sign-in. Anybody may send one, so its body must be small. */
+    /** Whether the request is part of a sign-in or a sign-out. Anybody may send one, so its body must be small. */
     public static boolean isSignIn(HttpRequest request) {
-        return request.getUri().path().equals(SIGN_IN)
+        String path = request.getUri().path();
+        return (path.equals(SIGN_IN) || path.equals(SIGN_OUT))
                 && request.entity().getContentLengthOption().orElse(Long.MAX_VALUE) <= MAX_SIGN_IN_BYTES;
     }
 

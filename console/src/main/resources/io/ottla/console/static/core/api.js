@@ -10,12 +10,13 @@ const RENEW_AT = 0.8;
 const RENEWAL_RETRY_MS = 15_000;
 
 export const SIGN_IN = 'console/sign-in';
+const SIGN_OUT = 'console/sign-out';
 /** Set for all tabs while the user is signed in through the issuer. It holds no secret. */
 export const USES_ISSUER = 'ottla.uses-issuer';
 
 let renewing;
 
-/** The user, the cluster's id and the node's id; `{ signedOut: true }` after a 401. */
+/** The user, the cluster's id and the node's id; `{ signedOut: true }` after a 401, with a `warning` if the sign-out failed. */
 export const session = createStore(null);
 
 /** A template tag that encodes each value as one path segment. */
@@ -28,7 +29,7 @@ export const hasCredentials = () => sessionStorage.getItem(CREDENTIALS) !== null
 export async function request(method, url, body, signal = AbortSignal.timeout(TIMEOUT_MS)) {
   if (/\/\.\.?(\/|\?|$)/.test(url))
     throw failure(400, 'Browsers cannot address the names "." and "..". Use the command line.');
-  if (url !== SIGN_IN) await (renewing ??= renewIfDue().finally(() => (renewing = undefined)));
+  if (url !== SIGN_IN && url !== SIGN_OUT) await (renewing ??= renewIfDue().finally(() => (renewing = undefined)));
   const headers = { Accept: 'application/json', 'X-Requested-With': 'ottla-console' };
   if (hasCredentials()) headers.Authorization = sessionStorage.getItem(CREDENTIALS);
   if (body !== undefined) headers['Content-Type'] = 'application/json';
@@ -39,6 +40,8 @@ export async function request(method, url, body, signal = AbortSignal.timeout(TI
       headers,
       signal,
       cache: 'no-store',
+      // The tab may be closed right after a sign-out.
+      keepalive: url === SIGN_OUT,
       body: typeof body === 'string' ? body : JSON.stringify(body),
     });
     text = await response.text();
@@ -81,6 +84,7 @@ async function renewIfDue() {
   try {
     const login = await request('POST', SIGN_IN, { refresh_token: refreshToken });
     if (sessionStorage.getItem(RENEWAL)) keepToken(login);
+    else await revoke(login.refresh_token);
   } catch (error) {
     const retry = error.status !== 400 && sessionStorage.getItem(RENEWAL);
     if (retry) sessionStorage.setItem(RENEWAL, JSON.stringify({ refreshToken, dueMs: Date.now() + RENEWAL_RETRY_MS }));
@@ -94,7 +98,17 @@ function forgetLogin() {
   session.set({ signedOut: true });
 }
 
+async function revoke(refreshToken) {
+  try {
+    if (refreshToken) await request('POST', SIGN_OUT, { refresh_token: refreshToken });
+  } catch (error) {
+    if (session.get()?.signedOut) session.set({ signedOut: true, warning: error.message });
+  }
+}
+
 export function signOut() {
+  const { refreshToken } = JSON.parse(sessionStorage.getItem(RENEWAL)) ?? {};
   localStorage.removeItem(USES_ISSUER);
   forgetLogin();
+  return revoke(refreshToken);
 }

@@ -29,7 +29,7 @@ function IssuerSignIn({ issuer }) {
   );
 }
 
-export function SignInPage() {
+export function SignInPage({ warning }) {
   const offer = usePolling(SIGN_IN, 0);
   const issuer = offer.data?.oidc;
   const { field, values, submit, busy, problem } = useForm({ method: 'Password' });
@@ -41,6 +41,7 @@ export function SignInPage() {
     h('h1', null, 'Sign in'),
     !isSecureContext &&
       notice('warning', 'This connection is not encrypted.', 'Others on the network can read your credentials.'),
+    warning && notice('warning', 'The refresh token was not revoked. Sign out at the issuer too.', warning),
     offer.error?.status === 502 && notice('warning', offer.error.message),
     issuer && h(IssuerSignIn, { issuer }),
     h(

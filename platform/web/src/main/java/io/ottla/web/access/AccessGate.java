@@ -121,7 +121,7 @@ public final class AccessGate implements Gate {
 
     private HttpRequest offeringSignIn(HttpRequest request) {
         return signIn.isPresent() && ConsoleRequests.isSignIn(request)
-                ? signIn.get().attachTo(request)
+                ? signIn.get().attachTo(request, callers.limit())
                 : request;
     }
 

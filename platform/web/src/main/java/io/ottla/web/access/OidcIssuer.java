@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls an OpenID Connect issuer: its discovery document and its token endpoint. Blocks. Thread-safe. */
+/** Calls an OpenID Connect issuer: its discovery document, its token endpoint and its revocation endpoint. Blocks. Thread-safe. */
 final class OidcIssuer {
     private static final Logger LOG = LoggerFactory.getLogger(OidcIssuer.class);
     private static final long DISCOVERY_NANOS = Duration.ofMinutes(5).toNanos();
@@ -43,7 +43,7 @@ final class OidcIssuer {
     private final RateLimitedLog log = new RateLimitedLog(LOG::warn);
     private volatile @Nullable Discovery discovered;
 
-    record Discovery(URI authorization, URI token, boolean secretInBody, long readAtNanos) {}
+    record Discovery(URI authorization, URI token, JsonNode document, boolean secretInBody, long readAtNanos) {}
 
     OidcIssuer(String issuer, OidcSettings client, Supplier<Optional<SSLSocketFactory>> tls) {
         this.issuer = issuer;
@@ -77,6 +77,7 @@ final class OidcIssuer {
         return new Discovery(
                 endpoint(document, "authorization_endpoint"),
                 endpoint(document, "token_endpoint"),
+                document,
                 methods.contains("client_secret_post") && !methods.contains("client_secret_basic"),
                 System.nanoTime());
     }
@@ -98,7 +99,7 @@ final class OidcIssuer {
     JsonNode tokens(Map<String, String> grant) {
         Discovery endpoints = discovery();
         try {
-            HttpURLConnection connection = post(endpoints, grant);
+            HttpURLConnection connection = post(endpoints, endpoints.token(), grant);
             int status = connection.getResponseCode();
             JsonNode response = read(status < 400 ? connection.getInputStream() : connection.getErrorStream());
             if (status == 400 || status == 401) {
@@ -116,9 +117,26 @@ final class OidcIssuer {
         }
     }
 
-    private HttpURLConnection post(Discovery endpoints, Map<String, String> grant) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) endpoints.token().toURL().openConnection();
+    /** Revokes a refresh token (RFC 7009). The issuer answers 200 also if the token was no longer valid. */
+    void revoke(String refreshToken) {
+        Discovery endpoints = discovery();
+        URI address = endpoint(endpoints.document(), "revocation_endpoint");
+        try {
+            HttpURLConnection connection =
+                    post(endpoints, address, Map.of("token", refreshToken, "token_type_hint", "refresh_token"));
+            int status = connection.getResponseCode();
+            JsonNode response = read(status < 400 ? connection.getInputStream() : connection.getErrorStream());
+            if (status / 100 != 2) {
+                throw new IOException(
+                        "it answered " + status + " " + response.path("error").asText());
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw unusable("its revocation endpoint fails", e);
+        }
+    }
+
+    private HttpURLConnection post(Discovery endpoints, URI address, Map<String, String> grant) throws IOException {
+        HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure) {
             tls.get().ifPresent(secure::setSSLSocketFactory);
         }
@@ -161,7 +179,7 @@ final class OidcIssuer {
 
     /** Anybody may read the response, so the details go to the log. */
     private HttpError unusable(String what, Exception cause) {
-        log.warn(System.nanoTime(), "Cannot sign in through " + issuer + ": " + what + ": " + cause);
+        log.warn(System.nanoTime(), "Cannot sign in or out through " + issuer + ": " + what + ": " + cause);
         return HttpError.of(502, "The issuer cannot be used: " + what + "; see the node's log");
     }
 }
