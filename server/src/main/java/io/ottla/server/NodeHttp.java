@@ -132,14 +132,11 @@ final class NodeHttp {
         }
         SecretSteps secret = new SecretSteps(Broker.of(broker));
         secret.start(system, peers::signAgain);
-        CertificatesInUse certificates = CertificatesInUse.of(
-                settings.broker(),
-                security,
-                ClusterTls.of(system),
-                access.tls(),
-                LinkCertificates.start(system, Broker.of(broker)));
+        LinkCertificates links = LinkCertificates.start(system, Broker.of(broker));
+        CertificatesInUse certificates =
+                CertificatesInUse.of(settings.broker(), security, ClusterTls.of(system), access.tls(), links);
         parts.export(certificates);
-        SecurityWarnings warnings = new SecurityWarnings(Broker.of(broker), clients, certificates, secret);
+        SecurityWarnings warnings = new SecurityWarnings(Broker.of(broker), clients, certificates, links, secret);
         checks.add(warnings);
         Exposure exposure = Exposure.of(options, settings.broker());
         exposure.health().ifPresent(checks::add);

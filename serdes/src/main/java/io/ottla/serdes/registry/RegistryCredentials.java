@@ -1,10 +1,14 @@
 package io.ottla.serdes.registry;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
@@ -25,7 +29,7 @@ public record RegistryCredentials(Optional<String> authorization, Optional<SSLCo
      * Builds credentials.
      *
      * @param userInfo {@code user:password}; takes precedence over the bearer token
-     * @param settings Kafka's {@code ssl.*} settings; others are ignored
+     * @param settings Kafka's {@code ssl.*} settings; others are ignored. New connections use changed files
      * @throws ConfigException if a key store or trust store cannot be loaded
      */
     public static RegistryCredentials of(Optional<String> userInfo, Optional<String> token, Map<String, ?> settings) {
@@ -44,9 +48,18 @@ public record RegistryCredentials(Optional<String> authorization, Optional<SSLCo
         if (ssl.isEmpty()) {
             return Optional.empty();
         }
+        List<Path> files = Stream.of("ssl.keystore.location", "ssl.truststore.location")
+                .map(ssl::get)
+                .filter(Objects::nonNull)
+                .map(file -> Path.of(file.toString().strip()))
+                .toList();
+        return Optional.of(ReloadingTls.following(files, () -> load(ssl)));
+    }
+
+    private static SSLContext load(Map<String, Object> ssl) {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(ssl));
-            return Optional.of(factory.sslContext());
+            return factory.sslContext();
         } catch (KafkaException e) {
             String cause = e.getCause() == null ? "" : " (" + e.getCause().getMessage() + ")";
             throw new ConfigException(

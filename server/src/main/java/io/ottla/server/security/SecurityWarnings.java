@@ -24,6 +24,7 @@ public final class SecurityWarnings implements HealthCheck {
 
     private final Broker broker;
     private final CertificatesInUse certificates;
+    private final LinkCertificates links;
     private final SecretSteps secret;
     private final Setup setup;
     private final AtomicReference<List<String>> logged = new AtomicReference<>(List.of());
@@ -49,9 +50,14 @@ public final class SecurityWarnings implements HealthCheck {
     }
 
     public SecurityWarnings(
-            Broker broker, InternalClients clients, CertificatesInUse certificates, SecretSteps secret) {
+            Broker broker,
+            InternalClients clients,
+            CertificatesInUse certificates,
+            LinkCertificates links,
+            SecretSteps secret) {
         this.broker = broker;
         this.certificates = certificates;
+        this.links = links;
         this.secret = secret;
         this.setup = new Setup(broker.authorizer().acls().isPresent(), clients.needsTickets());
     }
@@ -92,6 +98,7 @@ public final class SecurityWarnings implements HealthCheck {
         List<String> problems = new ArrayList<>(setup.problems(broker.metadata().image()));
         Duration notice = Duration.ofDays(broker.settings().get().getInt(EXPIRY_NOTICE));
         problems.addAll(certificates.expiring(broker.clock().instant(), notice));
+        problems.addAll(links.problems());
         secret.problem().ifPresent(problems::add);
         return problems;
     }

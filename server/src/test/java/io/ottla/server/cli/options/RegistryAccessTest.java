@@ -1,12 +1,16 @@
 package io.ottla.server.cli.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.ottla.serdes.Registries;
 import io.ottla.serdes.SerdeSettings;
+import io.ottla.serdes.registry.RegistryClient;
+import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.server.certificates.CertificateAuthority;
 import io.ottla.server.cli.CapturedCli;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -15,8 +19,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLHandshakeException;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +79,41 @@ class RegistryAccessTest {
             Ran stranger = list(url, "");
             assertThat(stranger.exitCode()).isEqualTo(1);
             assertThat(stranger.err()).contains("did not answer").doesNotContain("\tat ");
+        } finally {
+            registry.stop(0);
+        }
+    }
+
+    @Test
+    void aRunningSerializerFollowsItsTrustStore() throws Exception {
+        Path key = folder.resolve("node");
+        CertificateAuthority next = CertificateAuthority.openOrCreate(folder.resolve("next"));
+        Path store = Files.copy(
+                CertificateAuthority.openOrCreate(folder.resolve("old")).certificateFile(),
+                folder.resolve("trusted.pem"));
+        Map<String, String> own = Map.of(
+                "ssl.keystore.type",
+                "PEM",
+                "ssl.keystore.location",
+                next.issue(key, "node", List.of("127.0.0.1")).toString());
+        HttpsServer registry = HttpsServer.create(address(), 0);
+        registry.setHttpsConfigurator(
+                new HttpsConfigurator(RegistryCredentials.of(Optional.empty(), Optional.empty(), own)
+                        .tls()
+                        .orElseThrow()));
+        try {
+            RegistryClient client = Registries.of(new SerdeSettings(
+                    Map.of(
+                            "schema.registry.url", serve(registry, "https"),
+                            "schema.registry.ssl.truststore.type", "PEM",
+                            "schema.registry.ssl.truststore.location", store.toString()),
+                    false));
+            Files.writeString(store, "half of a file");
+            assertThatThrownBy(() -> client.latest("s")).hasCauseInstanceOf(SSLHandshakeException.class);
+
+            Files.write(store, Files.readAllBytes(next.certificateFile()));
+
+            assertThat(client.latest("s")).isNotNull();
         } finally {
             registry.stop(0);
         }
