@@ -2,10 +2,12 @@ package io.ottla.console.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.Format;
 import io.ottla.records.KnownSchema;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.Bytes;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
@@ -109,6 +111,11 @@ public record RecordDraft(
         }
     }
 
+    private static JsonNode json(String text) {
+        DecodeLimit.OF_NODE.requireTreeFits(text.getBytes(UTF_8));
+        return JsonData.require(text);
+    }
+
     private static byte[] bytes(Part part, String usualSubject, SchemaCatalog schemas) {
         String text = Objects.requireNonNullElse(part.text(), "");
         String format = Objects.requireNonNullElse(part.format(), "text");
@@ -117,8 +124,8 @@ public record RecordDraft(
         return switch (format) {
             case "schema" ->
                 new KnownSchema(id == null ? schemas.latest(subject) : schemas.byId(subject, id))
-                        .write(JsonData.require(text), part.message());
-            case "json" -> JsonData.text(JsonData.require(text)).getBytes(UTF_8);
+                        .write(json(text), part.message());
+            case "json" -> JsonData.text(json(text)).getBytes(UTF_8);
             case "base64" -> Bytes.of(JsonData.NODES.objectNode().put("base64", text.replaceAll("\\s", "")), "");
             default ->
                 Format.labelled(format)

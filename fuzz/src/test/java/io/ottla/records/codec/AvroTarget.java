@@ -52,7 +52,7 @@ public final class AvroTarget implements FuzzTarget {
     public boolean accepts(byte[] input) {
         Schema schema = SAMPLES.get(FuzzTarget.choice(input) % SAMPLES.size()).schema();
         try {
-            JsonData.text(AvroReader.read(schema, FuzzTarget.content(input)));
+            JsonData.text(AvroReader.read(schema, FuzzTarget.content(input), DecodeLimit.OF_NODE));
             return true;
         } catch (UnfitData refused) {
             return false;

@@ -1,5 +1,6 @@
 package io.ottla.records;
 
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
@@ -18,6 +19,9 @@ final class FramedData {
     private static final int ID_FRAME_BYTES = 5;
     private static final int GUID_FRAME_BYTES = 17;
     private static final int CACHED_LOOKUPS = 1_000;
+    /** About what a parsed schema takes for each character of its text. */
+    private static final int BYTES_PER_SCHEMA_CHAR = 10;
+
     private static final int QUOTED_CHARS = 200;
 
     /** Registries count their ids up from 1 or 100,000. The second byte of a larger long or of a UUID is seldom zero. */
@@ -25,17 +29,20 @@ final class FramedData {
 
     private final SchemaCatalog catalog;
     private final int maxDecodedMib;
-    private final LruCache<List<Object>, Lookup> lookups = new LruCache<>(CACHED_LOOKUPS);
+    private final DecodeLimit limit;
+    private LruCache<List<Object>, Lookup> lookups = new LruCache<>(CACHED_LOOKUPS);
     /** The subjects and schema ids of data that could be nothing else. They decide for later data that could be a number. */
     private final Set<List<Object>> certain = new HashSet<>();
 
     private SchemaCatalog.@Nullable Unavailable outage;
 
     private boolean hindered;
+    private long cachedChars;
 
     private record Lookup(@Nullable KnownSchema schema, String problem) {}
 
-    FramedData(SchemaCatalog catalog, int maxDecodedMib) {
+    FramedData(SchemaCatalog catalog, int maxDecodedMib, DecodeLimit limit) {
+        this.limit = limit;
         this.catalog = catalog;
         this.maxDecodedMib = maxDecodedMib;
     }
@@ -85,7 +92,7 @@ final class FramedData {
             String reason = (failure instanceof MalformedRecord ? "the record " : "") + failure.getMessage();
             return mayBeOther
                     ? Guesses.ofBinary(bytes).asGuess("It may also name a schema, but " + lowered(reason))
-                    : Guesses.of(bytes).withProblem("Not decoded: " + lowered(reason));
+                    : Guesses.of(bytes).withProblem(notDecoded(reason));
         }
     }
 
@@ -98,7 +105,7 @@ final class FramedData {
         if (bytes.length > (long) maxDecodedMib << 20) {
             throw new UnfitData("it is larger than " + maxDecodedMib + " MiB");
         }
-        return schema.read(subject, data, bytes.length);
+        return schema.read(subject, data, bytes.length, limit);
     }
 
     private static Payload bothReadings(Payload decoded, byte[] bytes) {
@@ -110,11 +117,19 @@ final class FramedData {
                 : decoded.asGuess("As a " + plain.format() + ": " + plain.text());
     }
 
+    static String notDecoded(String reason) {
+        return "Not decoded: " + lowered(reason);
+    }
+
     private static String lowered(String sentence) {
         return sentence.startsWith("The ") ? "t" + sentence.substring(1) : sentence;
     }
 
     private KnownSchema find(String subject, Object name, Supplier<SchemaCatalog.Entry> ask) {
+        if (cachedChars * BYTES_PER_SCHEMA_CHAR > limit.bytes() && lookups.get(List.of(subject, name)) == null) {
+            lookups = new LruCache<>(CACHED_LOOKUPS);
+            cachedChars = 0;
+        }
         Lookup lookup = lookups.get(List.of(subject, name), unused -> lookUp(ask));
         KnownSchema schema = lookup.schema();
         if (schema == null) {
@@ -126,7 +141,9 @@ final class FramedData {
     private Lookup lookUp(Supplier<SchemaCatalog.Entry> ask) {
         try {
             if (outage == null) {
-                return new Lookup(new KnownSchema(ask.get()), "");
+                KnownSchema schema = new KnownSchema(ask.get());
+                cachedChars += schema.chars();
+                return new Lookup(schema, "");
             }
         } catch (SchemaCatalog.Missing missing) {
             return new Lookup(null, String.valueOf(missing.getMessage()));

@@ -1,6 +1,7 @@
 package io.ottla.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.PlainCodec;
 import io.ottla.records.codec.UnfitData;
@@ -61,18 +62,32 @@ public final class KnownSchema {
         return new Payload.Source(entry.id(), named, named == null ? null : versions.get(named), message);
     }
 
+    /** The length of its text and of those that it refers to. */
+    long chars() {
+        return entry.text().length()
+                + entry.references().stream()
+                        .mapToLong(one -> one.text().length())
+                        .sum();
+    }
+
     private boolean isIn(String subject) {
         return entry.versions().containsKey(subject);
     }
 
-    Payload read(String subject, ByteBuffer data, int size) {
+    Payload read(String subject, ByteBuffer data, int size, DecodeLimit limit) {
         requireNoRule(DataRules.READ);
-        PlainCodec.Data read = codec.read(data);
+        PlainCodec.Data read = codec.read(data, limit);
         String format = entry.type() == SchemaType.JSON
                 ? "jsonschema"
                 : entry.type().name().toLowerCase(Locale.ROOT);
         return new Payload(
-                format, size, JsonData.text(read.json()), false, null, null, source(subject, read.message()));
+                format,
+                size,
+                JsonData.text(read.json(), limit.sizeFor(size)),
+                false,
+                null,
+                null,
+                source(subject, read.message()));
     }
 
     private void requireNoRule(DataRules rules) {

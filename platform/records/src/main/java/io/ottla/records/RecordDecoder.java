@@ -1,6 +1,9 @@
 package io.ottla.records;
 
+import io.ottla.records.codec.DecodeLimit;
+import io.ottla.records.codec.DecodedSize;
 import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.TooLargeData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import java.util.ArrayList;
@@ -10,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -23,25 +27,34 @@ public final class RecordDecoder {
 
     private final Format keys;
     private final Format values;
+    private final DecodeLimit limit;
     private final FramedData framed;
 
     /**
-     * A decoder.
+     * A decoder for a node.
      *
      * @param maxDecodedMib larger keys and values are not decoded with their schema, because their JSON takes many times the memory
      */
     public RecordDecoder(Format keys, Format values, SchemaCatalog schemas, int maxDecodedMib) {
+        this(keys, values, schemas, maxDecodedMib, DecodeLimit.OF_NODE);
+    }
+
+    /** A decoder whose keys and values may expand to this limit. */
+    public RecordDecoder(Format keys, Format values, SchemaCatalog schemas, int maxDecodedMib, DecodeLimit limit) {
+        this.limit = limit;
         this.keys = keys;
         this.values = values;
-        framed = new FramedData(schemas, maxDecodedMib);
+        framed = new FramedData(schemas, maxDecodedMib, limit);
     }
 
     /** The whole record as text. */
     public ShownRecord show(ConsumerRecord<byte[], byte[]> record) {
         List<ShownRecord.ShownHeader> headers = new ArrayList<>();
+        DecodedSize ofHeaders = limit.sizeFor(0);
         record.headers()
-                .forEach(header -> headers.add(
-                        new ShownRecord.ShownHeader(header.key(), header.value() == null ? null : show(header))));
+                .forEach(header -> headers.add(new ShownRecord.ShownHeader(
+                        header.key(),
+                        header.value() == null ? null : fitting(show(header), header.value(), ofHeaders::takeTreeOf))));
         return new ShownRecord(
                 record.partition(),
                 record.offset(),
@@ -84,11 +97,27 @@ public final class RecordDecoder {
                 .orElseGet(() -> Guesses.of(bytes));
     }
 
+    /** Conditions and downloads build the tree of JSON, so JSON whose tree would be too large counts as text. */
+    private static Payload fitting(Payload shown, byte[] bytes, Consumer<byte[]> checkTree) {
+        try {
+            if (shown.format().equals("json")) {
+                checkTree.accept(bytes);
+            }
+            return shown;
+        } catch (TooLargeData tooLarge) {
+            return Format.TEXT.show(bytes).withProblem(FramedData.notDecoded(String.valueOf(tooLarge.getMessage())));
+        }
+    }
+
     private @Nullable Payload show(ConsumerRecord<byte[], byte[]> record, boolean key) {
         byte[] bytes = key ? record.key() : record.value();
+        return bytes == null ? null : fitting(show(record, key, bytes), bytes, limit::requireTreeFits);
+    }
+
+    private Payload show(ConsumerRecord<byte[], byte[]> record, boolean key, byte[] bytes) {
         Format format = key ? keys : values;
-        if (bytes == null || (format != Format.AUTO && format != Format.SCHEMA)) {
-            return bytes == null ? null : format.show(bytes);
+        if (format != Format.AUTO && format != Format.SCHEMA) {
+            return format.show(bytes);
         }
         for (TopicFormat own : TOPIC_FORMATS) {
             if (own.covers(record.topic()) && record.key() != null) {

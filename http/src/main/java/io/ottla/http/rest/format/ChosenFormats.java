@@ -61,7 +61,7 @@ public record ChosenFormats(Optional<Chosen> key, Optional<Chosen> value) {
         try {
             return Optional.of(schemas.decode(type, written));
         } catch (HttpError refused) {
-            if (!SchemaFormats.isBadRecord(refused)) {
+            if (!SchemaFormats.isBadRecord(refused) || refused.code() == SchemaFormats.TOO_LARGE) {
                 throw refused;
             }
             return Optional.empty();

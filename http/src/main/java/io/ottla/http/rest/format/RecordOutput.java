@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import io.ottla.http.rest.format.ChosenFormats.Chosen;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.records.codec.DecodeLimit;
+import io.ottla.records.codec.TooLargeData;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.HttpError;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +37,9 @@ public final class RecordOutput {
     /** About what a record takes beside its topic's name, its key, its value and its headers. */
     private static final int FRAME_BYTES = 200;
 
+    /** Beyond the limit of one record, a read may have this many bytes of JSON for each byte of data. */
+    private static final int USUAL_EXPANSION = 8;
+
     /** A larger output grows as it is written. */
     private static final int MAX_EXPECTED_BYTES = 1 << 20;
 
@@ -51,6 +56,9 @@ public final class RecordOutput {
     private final ChosenFormats format;
     private final JsonGenerator json;
     private final SerializerProvider trees = Json.mapper().getSerializerProviderInstance();
+    private final Bytes output;
+    private long decodedBytes;
+    private long maxDecodedBytes = DecodeLimit.OF_NODE.bytes();
     private byte[] base64 = new byte[0];
 
     /** The last timestamp's second, and its text up to the fraction. Formatting a date is slow. */
@@ -58,7 +66,8 @@ public final class RecordOutput {
 
     private String secondText = "";
 
-    private RecordOutput(ChosenFormats format, JsonGenerator json) {
+    private RecordOutput(ChosenFormats format, JsonGenerator json, Bytes output) {
+        this.output = output;
         this.format = format;
         this.json = json;
     }
@@ -85,7 +94,7 @@ public final class RecordOutput {
             String after) {
         Bytes bytes = new Bytes(expectedBytes(records));
         try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
-            RecordOutput output = new RecordOutput(format, json);
+            RecordOutput output = new RecordOutput(format, json, bytes);
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 json.writeRaw(before.apply(record));
                 output.write(record);
@@ -175,19 +184,45 @@ public final class RecordOutput {
             return;
         }
         json.writeStartObject();
-        Decoded decoded = chosen.map(
-                        asked -> new Decoded(asked.name(), asked.reader().apply(part.apply(record))))
-                .orElseGet(() -> detect(bytes));
+        try {
+            writeDecoded(chosen.map(asked -> decode(asked, part.apply(record))).orElseGet(() -> detect(bytes)));
+        } catch (HttpError refused) {
+            if (refused.code() != SchemaFormats.TOO_LARGE) {
+                throw refused;
+            }
+            json.writeNumberField("error_code", refused.code());
+            json.writeStringField("message", refused.reason());
+            json.writeNumberField("size", bytes.length);
+        }
+        json.writeEndObject();
+    }
+
+    /** Many small records may each stay within their own limit (safety rule X1). */
+    private Decoded decode(Chosen asked, Written written) {
+        if (asked.waits()) {
+            maxDecodedBytes += (long) USUAL_EXPANSION * written.bytes().length;
+            if (decodedBytes > maxDecodedBytes) {
+                throw HttpError.coded(
+                        SchemaFormats.TOO_LARGE,
+                        TooLargeData.describe("The data of this read", maxDecodedBytes)
+                                + ", or read fewer records at once");
+            }
+        }
+        return new Decoded(asked.name(), asked.reader().apply(written));
+    }
+
+    private void writeDecoded(Decoded decoded) throws IOException {
         if (decoded.data().isPresent()) {
             json.writeFieldName(TYPE);
             json.writeString(decoded.format());
             json.writeFieldName(DATA);
+            long before = (long) output.size() + json.getOutputBuffered();
             writeTree(decoded.data().get());
+            decodedBytes += output.size() + json.getOutputBuffered() - before;
         } else {
             json.writeNumberField("error_code", UNDECODABLE);
             json.writeStringField("message", "The data is not of the format " + decoded.format());
         }
-        json.writeEndObject();
     }
 
     private void writeTree(JsonNode data) throws IOException {

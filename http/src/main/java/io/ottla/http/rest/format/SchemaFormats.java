@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * {@link io.ottla.web.endpoint.Refusal}.
  */
 public interface SchemaFormats {
+    /** The error code of data that expands beyond its limit. */
+    int TOO_LARGE = 41301;
+
     /** The bytes to send for this data, in the registry's wire format. */
     Encoded encode(Field field, JsonNode data);
 

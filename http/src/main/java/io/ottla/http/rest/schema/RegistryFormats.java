@@ -2,10 +2,13 @@ package io.ottla.http.rest.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Encoded;
 import io.ottla.http.rest.format.SchemaFormats.Field;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.records.codec.DecodeLimit;
+import io.ottla.records.codec.TooLargeData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.api.SubjectRights;
@@ -132,7 +135,11 @@ public final class RegistryFormats implements SchemaFormats {
             throw undecodable(why);
         });
         try {
-            return codecs.of(schema).decode(framed.slice());
+            return DataFormat.JSON
+                    .read(codecs.of(schema).decode(framed.slice(), DecodeLimit.OF_NODE))
+                    .orElseThrow(() -> undecodable("The data cannot be represented as JSON"));
+        } catch (TooLargeData tooLarge) {
+            throw HttpError.coded(TOO_LARGE, String.valueOf(tooLarge.getMessage()));
         } catch (UnfitData unfit) {
             throw undecodable(String.valueOf(unfit.getMessage()));
         } catch (HttpError error) {

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.Receipt;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -56,14 +58,25 @@ final class V2Records {
     }
 
     /**
-     * Decodes records up to the first error and leaves the rest to the next read. An error in the first record is thrown;
+     * Decodes records up to the first error, or until the text that schemas give reaches its limit, and leaves the rest to the next read. An error in the first record is thrown;
      * that record is skipped only if it is bad itself.
      */
     private ArrayNode entries(String format, MemberConsumer consumer, List<ConsumerRecord<byte[], byte[]>> records) {
         ArrayNode entries = Json.object().arrayNode();
+        long chars = 0;
         for (ConsumerRecord<byte[], byte[]> record : records) {
+            if (chars > DecodeLimit.OF_NODE.bytes()) {
+                consumer.takeBack(records.subList(entries.size(), records.size()));
+                break;
+            }
             try {
-                entries.add(entry(format, record));
+                if (DataFormat.named(format).isPresent()) {
+                    entries.add(entry(format, record));
+                } else {
+                    String entry = Json.text(entry(format, record));
+                    chars += entry.length();
+                    entries.addRawValue(new RawValue(entry));
+                }
             } catch (HttpError refused) {
                 boolean passedOver = entries.isEmpty() && SchemaFormats.isBadRecord(refused);
                 consumer.takeBack(records.subList(passedOver ? 1 : entries.size(), records.size()));

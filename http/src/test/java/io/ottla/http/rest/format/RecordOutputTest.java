@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.http.javadsl.model.HttpRequest;
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.http.rest.format.SchemaFormats.Encoded;
 import io.ottla.http.rest.format.SchemaFormats.Field;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -17,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +46,26 @@ class RecordOutputTest {
     void tellsOfDataThatIsNotOfTheFormatThatWasAskedFor() {
         assertThat(written("AVRO", HttpError.coded(408, 40801, "no id")))
                 .contains("\"value\":{\"error_code\":40801,\"message\":\"The data is not of the format AVRO\"}");
+    }
+
+    @Test
+    void namesTheLimitThatDataExceeds() {
+        assertThat(written("AVRO", HttpError.coded(SchemaFormats.TOO_LARGE, "the limit")))
+                .contains("\"value\":{\"error_code\":41301,\"message\":\"the limit\",\"size\":1}");
+    }
+
+    @Test
+    void smallRecordsExpandOnlyToTheLimitTogether() {
+        JsonNode large = TextNode.valueOf("x".repeat((int) (DecodeLimit.OF_NODE.bytes() * 0.6)));
+        ChosenFormats expanding = new ChosenFormats(
+                Optional.empty(), Optional.of(new ChosenFormats.Chosen("AVRO", true, written -> Optional.of(large))));
+
+        ByteString output =
+                RecordOutput.all(expanding, Collections.nCopies(3, record(0, null, new byte[1])), record -> "", "\n");
+
+        assertThat(output.size())
+                .isBetween(2 * large.asText().length(), 3 * large.asText().length());
+        assertThat(output.takeRight(200).utf8String()).contains("41301", "read fewer records");
     }
 
     @Test

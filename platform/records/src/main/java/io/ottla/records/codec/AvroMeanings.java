@@ -51,7 +51,7 @@ final class AvroMeanings {
                 Decimals.show(bytes, ((LogicalTypes.Decimal) type.getLogicalType()).getScale())
                         .orElseGet(() -> Bytes.base64(bytes));
             case "big-decimal" -> {
-                JsonNode parts = AvroReader.read(BIG_DECIMAL, bytes);
+                JsonNode parts = AvroReader.read(BIG_DECIMAL, bytes, DecodeLimit.OF_NODE);
                 yield Decimals.show(
                                 Bytes.of(parts.path("unscaled"), ""),
                                 parts.path("scale").asInt())

@@ -26,16 +26,18 @@ final class AvroReader {
 
     private final int length;
     private final BinaryDecoder in;
+    private final DecodedSize size;
     private long valuesLeft;
 
-    private AvroReader(byte[] bytes) {
+    private AvroReader(byte[] bytes, DecodeLimit limit) {
+        size = limit.sizeFor(bytes.length);
         length = bytes.length;
         in = DecoderFactory.get().binaryDecoder(bytes, null);
         valuesLeft = MAX_VALUES_WITHOUT_BYTES + (long) VALUES_PER_BYTE * length;
     }
 
-    static JsonNode read(Schema schema, byte[] bytes) {
-        AvroReader reader = new AvroReader(bytes);
+    static JsonNode read(Schema schema, byte[] bytes, DecodeLimit limit) {
+        AvroReader reader = new AvroReader(bytes, limit);
         try {
             JsonNode value = reader.value(schema, 0);
             if (!reader.in.isEnd()) {
@@ -53,6 +55,7 @@ final class AvroReader {
         if (depth > SchemaLanguage.DEPTH_LIMIT || --valuesLeft < 0) {
             throw unfit("they nest too deeply or claim too many values");
         }
+        AvroSize.takeOne(type, size);
         return switch (type.getType()) {
             case RECORD -> fields(type, depth + 1);
             case UNION -> union(type, depth);
@@ -85,6 +88,7 @@ final class AvroReader {
         JsonNode value = value(branch, depth);
         boolean evident = AvroUnions.named(type, value).isEmpty()
                 && AvroUnions.candidates(type, value).indexOf(branch) == 0;
+        size.take(evident ? 0 : DecodedSize.OBJECT + DecodedSize.MEMBER);
         return evident ? value : JsonData.NODES.objectNode().set(branch.getFullName(), value);
     }
 
@@ -99,6 +103,7 @@ final class AvroReader {
     private JsonNode entries(Schema type, int depth) throws IOException {
         ObjectNode object = JsonData.NODES.objectNode();
         for (long left = blockCount(); left > 0; left = left == 1 ? blockCount() : left - 1) {
+            size.take(DecodedSize.MEMBER + DecodedSize.STRING);
             object.set(string(), value(type, depth));
         }
         return object;

@@ -25,6 +25,9 @@ final class AvroWriter {
 
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
 
+    /** What the schema adds to the data: defaults, and the padding of fixed values. */
+    private final DecodedSize added = DecodeLimit.OF_NODE.sizeFor(0);
+
     private int failedAttempts;
 
     private AvroWriter() {}
@@ -57,7 +60,10 @@ final class AvroWriter {
                         value);
                 out.writeEnum(type.getEnumOrdinal(value.asText()));
             }
-            case FIXED -> out.writeFixed(AvroMeanings.toBytes(type, value, path));
+            case FIXED -> {
+                added.take(type.getFixedSize());
+                out.writeFixed(AvroMeanings.toBytes(type, value, path));
+            }
             case BYTES -> out.writeBytes(AvroMeanings.toBytes(type, value, path));
             case STRING -> {
                 require(value.isTextual(), path, "a string", value);
@@ -98,11 +104,12 @@ final class AvroWriter {
         }
     }
 
-    private static void writeDefault(Schema.Field field, String path, BinaryEncoder out) throws IOException {
+    private void writeDefault(Schema.Field field, String path, BinaryEncoder out) throws IOException {
         if (!field.hasDefaultValue()) {
             throw UnfitData.at(path, "is missing, and has no default");
         }
         try {
+            AvroSize.takeDefault(field, added);
             new GenericDatumWriter<>(field.schema()).write(GenericData.get().getDefaultValue(field), out);
         } catch (AvroRuntimeException | ClassCastException | NullPointerException invalid) {
             throw UnfitData.at(path, "is missing, and its default does not fit its type");
@@ -129,6 +136,8 @@ final class AvroWriter {
                 out.writeIndex(type.getIndexNamed(attempt.getKey().getFullName()));
                 out.writeFixed(written);
                 return;
+            } catch (TooLargeData tooLarge) {
+                throw tooLarge;
             } catch (UnfitData unfit) {
                 first = first == null ? unfit : first;
                 if (++failedAttempts > MAX_FAILED_ATTEMPTS) {

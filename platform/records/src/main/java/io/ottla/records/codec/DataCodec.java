@@ -17,9 +17,9 @@ public interface DataCodec {
     byte[] encode(JsonNode data);
 
     /**
-     * The data in the bytes behind the schema's id.
+     * The data in the bytes behind the schema's id, as JSON in UTF-8. A tree could take 50 times as much.
      *
-     * @throws UnfitData if the bytes were not written with the schema
+     * @throws UnfitData if the bytes were not written with the schema, or expand beyond the limit
      */
-    JsonNode decode(ByteBuffer bytes);
+    byte[] decode(ByteBuffer bytes, DecodeLimit limit);
 }

@@ -14,7 +14,6 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -47,6 +46,10 @@ public final class JsonData {
         } catch (IOException | NumberFormatException malformed) {
             return Optional.empty();
         }
+    }
+
+    static JsonParser parser(byte[] bytes) throws IOException {
+        return MAPPER.createParser(bytes);
     }
 
     /** Whether the bytes are exactly one document. Builds no tree. */
@@ -94,9 +97,14 @@ public final class JsonData {
 
     /** A tree on one line. A small decimal has its zeros instead of an exponent. */
     public static String text(JsonNode value) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = new PlainDecimals(MAPPER.createGenerator(text))) {
-            MAPPER.writeTree(out, value);
+        return text(value, new DecodedSize(Long.MAX_VALUE));
+    }
+
+    /** The same for decoded data, whose names and symbols a schema may make long. Throws {@link TooLargeData}. */
+    public static String text(JsonNode value, DecodedSize size) {
+        StringBuilder text = new StringBuilder();
+        try (JsonGenerator out = new PlainDecimals(MAPPER.createGenerator(size.writingTo(text)))) {
+            value.serialize(out, MAPPER.getSerializerProviderInstance());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -78,9 +78,12 @@ public final class JsonSchemaCodec implements DataCodec {
     }
 
     @Override
-    public JsonNode decode(ByteBuffer bytes) {
+    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
         byte[] text = new byte[bytes.remaining()];
         bytes.get(text);
-        return JsonData.parse(text).orElseThrow(() -> new UnfitData("The bytes are not JSON"));
+        if (!JsonData.isValid(text)) {
+            throw new UnfitData("The bytes are not JSON");
+        }
+        return text;
     }
 }

@@ -17,13 +17,13 @@ record PlainAvro(Schema schema) implements PlainCodec {
     private static final int SAMPLE_DEPTH = 8;
 
     @Override
-    public Data read(ByteBuffer bytes) {
+    public Data read(ByteBuffer bytes, DecodeLimit limit) {
         byte[] all = new byte[bytes.remaining()];
         bytes.get(all);
         return new Data(
                 schema.getType() == Schema.Type.BYTES
                         ? AvroMeanings.ofBytes(schema, all)
-                        : AvroReader.read(schema, all),
+                        : AvroReader.read(schema, all, limit),
                 null);
     }
 

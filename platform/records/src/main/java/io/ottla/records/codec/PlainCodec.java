@@ -22,9 +22,9 @@ public interface PlainCodec {
     /**
      * The data in the bytes behind a schema's id.
      *
-     * @throws UnfitData unless the schema accounts for all the bytes
+     * @throws UnfitData unless the schema accounts for all the bytes, and they stay within the limit
      */
-    Data read(ByteBuffer bytes);
+    Data read(ByteBuffer bytes, DecodeLimit limit);
 
     /**
      * The bytes behind a schema's id.

@@ -38,9 +38,10 @@ final class PlainJson implements PlainCodec {
     }
 
     @Override
-    public Data read(ByteBuffer bytes) {
+    public Data read(ByteBuffer bytes, DecodeLimit limit) {
         byte[] all = new byte[bytes.remaining()];
         bytes.get(all);
+        limit.requireTreeFits(all);
         return new Data(JsonData.parse(all).orElseThrow(() -> new UnfitData("The bytes are not JSON")), null);
     }
 

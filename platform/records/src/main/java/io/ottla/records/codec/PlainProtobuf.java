@@ -28,11 +28,12 @@ final class PlainProtobuf implements PlainCodec {
     }
 
     @Override
-    public Data read(ByteBuffer bytes) {
-        DynamicMessage message = mapping.parse(bytes);
+    public Data read(ByteBuffer bytes, DecodeLimit limit) {
+        int length = bytes.remaining();
+        DynamicMessage message = mapping.parse(bytes, limit);
         Descriptor type = message.getDescriptorForType();
         requireKnownFields(message);
-        return new Data(ProtobufMeanings.show(type, mapping.json(message)), type.getFullName());
+        return new Data(ProtobufMeanings.show(type, mapping.json(message, limit, length)), type.getFullName());
     }
 
     /** The JSON mapping would drop such fields without a word. */
@@ -111,7 +112,7 @@ final class PlainProtobuf implements PlainCodec {
     @Override
     public JsonNode sample() {
         DynamicMessage message = sample(mapping.firstMessage(), 0, new SampleSize());
-        return ProtobufMeanings.show(message.getDescriptorForType(), mapping.json(message));
+        return ProtobufMeanings.show(message.getDescriptorForType(), mapping.json(message, DecodeLimit.OF_NODE, 0));
     }
 
     private static DynamicMessage sample(Descriptor type, int depth, SampleSize size) {

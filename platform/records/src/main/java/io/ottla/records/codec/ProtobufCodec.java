@@ -28,6 +28,7 @@ public final class ProtobufCodec implements DataCodec {
     private final List<FileDescriptor> acceptedForms;
     private final boolean fromLevel1;
     private final Optional<Descriptor> first;
+    private final JsonFormat.TypeRegistry types;
     private final JsonFormat.Parser parser;
     private final JsonFormat.Printer printer;
 
@@ -41,7 +42,7 @@ public final class ProtobufCodec implements DataCodec {
                 .toList();
         this.first = MessageIndexes.messages(file).stream().findFirst();
         // An Any may hold the messages of the file and of its imports.
-        JsonFormat.TypeRegistry types = JsonFormat.TypeRegistry.newBuilder()
+        this.types = JsonFormat.TypeRegistry.newBuilder()
                 .add(MessageIndexes.messages(file))
                 .build();
         this.parser = JsonFormat.parser().usingTypeRegistry(types);
@@ -91,14 +92,25 @@ public final class ProtobufCodec implements DataCodec {
     }
 
     @Override
-    public JsonNode decode(ByteBuffer bytes) {
-        return json(parse(bytes));
+    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
+        int length = bytes.remaining();
+        return print(parse(bytes, limit), limit, length);
     }
 
-    DynamicMessage parse(ByteBuffer bytes) {
+    DynamicMessage parse(ByteBuffer bytes, DecodeLimit limit) {
+        ProtobufSize size = new ProtobufSize(limit.sizeFor(bytes.remaining()));
         CodedInputStream in = CodedInputStream.newInstance(bytes);
         try {
-            return DynamicMessages.parse(file, MessageIndexes.read(in), in, () -> fromLevel1);
+            List<Integer> path = MessageIndexes.read(in);
+            int indexBytes = in.getTotalBytesRead();
+            for (Descriptor type : DynamicMessages.possibleTypes(file, path)) {
+                size.take(type, CodedInputStream.newInstance(bytes.slice().position(indexBytes)));
+            }
+            DynamicMessage message = DynamicMessages.parse(file, path, in, () -> fromLevel1);
+            if (types.find("google.protobuf.Any") != null) {
+                size.takePacked(message, types, 0);
+            }
+            return message;
         } catch (MalformedRecord e) {
             throw new UnfitData("The record " + e.getMessage());
         } catch (IOException | IllegalArgumentException e) {
@@ -106,13 +118,11 @@ public final class ProtobufCodec implements DataCodec {
         }
     }
 
-    JsonNode json(DynamicMessage message) {
-        try {
-            return JsonData.parse(print(message).getBytes(StandardCharsets.UTF_8))
-                    .orElseThrow(() -> new UnfitData("The data cannot be represented as JSON"));
-        } catch (IOException | IllegalArgumentException e) {
-            throw notAMessage(e);
-        }
+    /** The tree of a message that had so many bytes. */
+    JsonNode json(DynamicMessage message, DecodeLimit limit, int length) {
+        byte[] text = print(message, limit, length);
+        limit.requireTreeFits(text);
+        return JsonData.parse(text).orElseThrow(() -> new UnfitData("The data cannot be represented as JSON"));
     }
 
     private static UnfitData notAMessage(Exception cause) {
@@ -120,13 +130,23 @@ public final class ProtobufCodec implements DataCodec {
     }
 
     /** If an Any holds a type that the file lacks, each Any is printed as its type URL and bytes. */
-    private String print(DynamicMessage message) throws IOException {
+    private byte[] print(DynamicMessage message, DecodeLimit limit, int length) {
         try {
-            return printer.print(message);
-        } catch (InvalidProtocolBufferException unknownType) {
-            Descriptor plain = MessageIndexes.counterpart(plainAny, message.getDescriptorForType())
-                    .orElseThrow();
-            return printer.print(DynamicMessage.parseFrom(plain, message.toByteString()));
+            try {
+                return print(message, limit.sizeFor(length));
+            } catch (InvalidProtocolBufferException unknownType) {
+                Descriptor plain = MessageIndexes.counterpart(plainAny, message.getDescriptorForType())
+                        .orElseThrow();
+                return print(DynamicMessage.parseFrom(plain, message.toByteString()), limit.sizeFor(length));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw notAMessage(e);
         }
+    }
+
+    private byte[] print(DynamicMessage message, DecodedSize size) throws IOException {
+        StringBuilder text = new StringBuilder();
+        printer.appendTo(message, size.writingTo(text));
+        return text.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -3,9 +3,10 @@ package io.ottla.records.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** Data and schema do not belong together. The message is for the user. */
-public final class UnfitData extends RuntimeException {
+public sealed class UnfitData extends RuntimeException permits TooLargeData {
     private static final long serialVersionUID = 1L;
     private static final int MAX_QUOTED = 60;
+    private static final int MAX_PATH = 500;
 
     /** Has no stack trace, because searches meet many. */
     public UnfitData(String message) {
@@ -26,8 +27,9 @@ public final class UnfitData extends RuntimeException {
                         + (given.length() > MAX_QUOTED ? given.substring(0, MAX_QUOTED) + "..." : given));
     }
 
-    /** The path of a field within another. */
+    /** The path of a field within another. A long one loses its start, because each value below it gets a copy. */
     static String below(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
+        String whole = path.isEmpty() ? name : path + "." + name;
+        return whole.length() > MAX_PATH ? "..." + whole.substring(whole.length() - MAX_PATH) : whole;
     }
 }

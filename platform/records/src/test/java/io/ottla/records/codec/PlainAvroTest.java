@@ -140,7 +140,9 @@ class PlainAvroTest {
     }
 
     private static String read(Schema schema, byte[] bytes) {
-        return JsonData.text(new PlainAvro(schema).read(ByteBuffer.wrap(bytes)).json());
+        return JsonData.text(new PlainAvro(schema)
+                .read(ByteBuffer.wrap(bytes), DecodeLimit.OF_NODE)
+                .json());
     }
 
     private static byte[] write(Schema schema, String data) {

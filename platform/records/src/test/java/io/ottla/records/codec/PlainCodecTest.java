@@ -29,7 +29,7 @@ class PlainCodecTest {
         String order =
                 "{'items':[{'price':19.99,'day':'2026-12-26','count':1}],'byName':{'a':{'price':-0.50,'count':0}},'at':'2026-12-26T10:00:00Z'}";
 
-        PlainCodec.Data read = PROTOBUF.read(ByteBuffer.wrap(write(PROTOBUF, order, null)));
+        PlainCodec.Data read = PROTOBUF.read(ByteBuffer.wrap(write(PROTOBUF, order, null)), DecodeLimit.OF_NODE);
 
         assertThat(JsonData.text(read.json())).isEqualTo(order.replace('\'', '"'));
         assertThat(PROTOBUF.write(new PlainCodec.Data(PROTOBUF.sample(), null))).startsWith(0);
@@ -40,7 +40,8 @@ class PlainCodecTest {
         byte[] item = write(PROTOBUF, "{'price':2.56}", "Item");
 
         assertThat(HexFormat.of().formatHex(item)).isEqualTo("0202" + "0a08" + "0a020100" + "1003" + "1802");
-        assertThat(PROTOBUF.read(ByteBuffer.wrap(item)).message()).isEqualTo("shop.Item");
+        assertThat(PROTOBUF.read(ByteBuffer.wrap(item), DecodeLimit.OF_NODE).message())
+                .isEqualTo("shop.Item");
         assertThatThrownBy(() -> write(PROTOBUF, "{}", "Itme")).hasMessageContaining("[shop.Order, shop.Item]");
     }
 
@@ -57,7 +58,8 @@ class PlainCodecTest {
 
     @Test
     void protobufHidesNoFieldThatItsSchemaLacks() {
-        assertThatThrownBy(() -> PROTOBUF.read(ByteBuffer.wrap(HexFormat.of().parseHex("000a024801"))))
+        assertThatThrownBy(() ->
+                        PROTOBUF.read(ByteBuffer.wrap(HexFormat.of().parseHex("000a024801")), DecodeLimit.OF_NODE))
                 .hasMessageContaining("[9], which shop.Item lacks");
     }
 

@@ -30,7 +30,7 @@ class ProtobufCodecTest {
         String start = "{'n':'1','b':'','any':{'typeUrl':'example/Other','value':'CAE='},'mask':";
         JsonNode expected = json(start + "'a,b'}");
         for (JsonNode sent : List.of(expected, json(start + "{'paths':['a','b']}}"))) {
-            assertThat(codec.decode(ByteBuffer.wrap(codec.encode(sent)))).isEqualTo(expected);
+            assertThat(writtenAndRead(sent)).isEqualTo(expected);
         }
     }
 
@@ -38,9 +38,13 @@ class ProtobufCodecTest {
     void convertsAnyAndUnpaddedBase64() {
         String any = "'any':{'@type':'type.googleapis.com/X','x':true}";
 
-        assertThat(codec.decode(
-                        ByteBuffer.wrap(codec.encode(json("{'n':18446744073709551615,'b':'aGk'," + any + "}")))))
+        assertThat(writtenAndRead(json("{'n':18446744073709551615,'b':'aGk'," + any + "}")))
                 .isEqualTo(json("{'n':'18446744073709551615','b':'aGk='," + any + "}"));
+    }
+
+    private JsonNode writtenAndRead(JsonNode data) {
+        return JsonData.parse(codec.decode(ByteBuffer.wrap(codec.encode(data)), DecodeLimit.OF_NODE))
+                .orElseThrow();
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ public final class DynamicMessages {
     public static DynamicMessage parse(
             FileDescriptor file, List<Integer> path, CodedInputStream in, BooleanSupplier fromLevel1)
             throws IOException {
-        List<Descriptor> possible = resolve(MessageIndexes.messages(file), path, true);
+        List<Descriptor> possible = possibleTypes(file, path);
         if (possible.isEmpty()) {
             throw new MalformedRecord("is message " + path + " of a schema that has no such message");
         }
@@ -40,6 +40,11 @@ public final class DynamicMessages {
         return declared.isEmpty() || fromLevel1.getAsBoolean()
                 ? onlyFit(possible, UnknownFieldSet.parseFrom(in).toByteArray())
                 : DynamicMessage.parseFrom(declared.get(0), in);
+    }
+
+    /** The types as which {@link #parse} may read the data. */
+    public static List<Descriptor> possibleTypes(FileDescriptor file, List<Integer> path) {
+        return resolve(MessageIndexes.messages(file), path, true);
     }
 
     private static List<Descriptor> resolve(List<Descriptor> types, List<Integer> path, boolean countInlineMaps) {

@@ -2,6 +2,7 @@ package io.ottla.server.cli.records;
 
 import io.ottla.records.Format;
 import io.ottla.records.RecordDecoder;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.records.search.RecordFilter;
 import io.ottla.server.cli.command.UsageError;
@@ -58,7 +59,8 @@ final class DecodingOptions {
                 Objects.requireNonNullElse(keys, Format.AUTO),
                 Objects.requireNonNullElse(values, Format.AUTO),
                 registry.catalog(cluster),
-                MAX_DECODED_MIB);
+                MAX_DECODED_MIB,
+                DecodeLimit.OF_COMMAND);
     }
 
     RecordFilter filter(RecordDecoder decoder) {

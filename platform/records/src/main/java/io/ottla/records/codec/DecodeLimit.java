@@ -1,0 +1,31 @@
+package io.ottla.records.codec;
+
+/**
+ * What one key or value may become when it is decoded (safety rule X1). The limit holds for its values in memory, and again for its text.
+ *
+ * @param bytes the limit of the smallest data. Each byte of the data adds two, so that a long string always fits
+ */
+public record DecodeLimit(long bytes) {
+    /** For a node, in which many threads decode. */
+    public static final DecodeLimit OF_NODE =
+            new DecodeLimit(Runtime.getRuntime().maxMemory() / 32);
+
+    /** For a command, which decodes one record at a time. */
+    public static final DecodeLimit OF_COMMAND =
+            new DecodeLimit(Runtime.getRuntime().maxMemory() / 4);
+
+    /** No byte of JSON adds more to a tree. */
+    private static final int MOST_FOR_A_BYTE = 64;
+
+    /** Starts to count one form of data that has so many bytes. */
+    public DecodedSize sizeFor(long dataBytes) {
+        return new DecodedSize(bytes + 2 * dataBytes);
+    }
+
+    /** Throws {@link TooLargeData} if the tree of this JSON would exceed the limit. Builds no tree. */
+    public void requireTreeFits(byte[] json) {
+        if (json.length > bytes / MOST_FOR_A_BYTE) {
+            sizeFor(json.length).takeTreeOf(json);
+        }
+    }
+}
