@@ -1,12 +1,13 @@
 package io.ottla.fuzz;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
 /**
- * A parser under the fuzzer. Besides what a target states, an input is a finding if it takes 30 s, or if it allocates more
- * than {@link #maxAllocatedBytes}. Inputs have at most 16 KiB.
+ * A parser under the fuzzer. Besides what a target states, an input is a finding if it fills the heap, takes more than
+ * {@link #maxCpuTime}, or allocates more than {@link #maxAllocatedBytes}. Inputs have at most 16 KiB.
  */
 public interface FuzzTarget {
     /** Valid inputs, from which the fuzzer starts. */
@@ -18,6 +19,16 @@ public interface FuzzTarget {
     /** What one input may allocate on the heap in total. */
     default long maxAllocatedBytes() {
         return 32L << 20;
+    }
+
+    /** The heap of the fuzzer's process. */
+    default int heapMib() {
+        return 512;
+    }
+
+    /** What one input may take under the fuzzer. */
+    default Duration maxCpuTime() {
+        return Duration.ofSeconds(30);
     }
 
     /** An input of one byte that chooses among a target's cases, and the content. */
