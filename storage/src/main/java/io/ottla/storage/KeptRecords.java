@@ -34,10 +34,11 @@ final class KeptRecords {
     }
 
     /** As the constructor, for committed records that no other replica may have. The node warns while their folder exists. */
-    static KeptRecords ofCutTail(LogState log, String why, long nowMs) throws IOException {
-        String name = PartitionFolder.cutTailName(log.partition, Instant.ofEpochMilli(nowMs));
-        KeptRecords kept = new KeptRecords(log.context, log.directory, why, name);
-        log.context.cutTails().add(kept.folder);
+    static KeptRecords ofCutTail(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
+            throws IOException {
+        String name = PartitionFolder.cutTailName(partition, Instant.ofEpochMilli(nowMs));
+        KeptRecords kept = new KeptRecords(context, directory, why, name);
+        context.cutTails().add(kept.folder);
         return kept;
     }
 
@@ -68,6 +69,16 @@ final class KeptRecords {
     }
 
     private void copy(SegmentView segment, int position, Path copy) throws IOException {
+        try {
+            copy(disk, segment, position, copy);
+        } catch (IOException failure) {
+            disk.delete(folder);
+            throw failure;
+        }
+    }
+
+    /** Writes the segment's bytes from this position on into a new file, and forces it. A failure removes the file. */
+    static void copy(Disk disk, SegmentView segment, int position, Path copy) throws IOException {
         OpenFile source = segment.acquire();
         try (FileChannel target = disk.open(copy, Disk.Mode.CREATE)) {
             ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW);
@@ -79,7 +90,6 @@ final class KeptRecords {
             Io.force(target, copy);
         } catch (IOException failure) {
             disk.delete(copy);
-            disk.delete(folder);
             throw failure;
         } finally {
             source.release();

@@ -43,7 +43,9 @@ public final class LogCuts {
             throws IOException {
         return Math.max(offset, from) < committedTo
                 ? KeptRecords.ofCutTail(
-                        log,
+                        log.context,
+                        log.partition,
+                        log.directory,
                         "its leader or source lacks records that may be committed, so the log loses the "
                                 + (log.endOffset - from) + " offsets from " + from + " to " + (log.endOffset - 1),
                         nowMs)

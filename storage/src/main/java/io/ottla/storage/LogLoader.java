@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Loads a log from its folder. After a clean shutdown the files are trusted. Otherwise every batch from the recovery
  * point's segment on is checked, the log is truncated at the first damaged one, and indexes, epochs and producer state
- * are rebuilt. A flushed segment that is damaged leaves a {@link Hole} instead, and the log goes on behind it.
+ * are rebuilt. Damage in flushed bytes leaves a {@link Hole} instead, and the log goes on behind it.
  *
  * <pre>
  *  segment 0      segment 100    segment 200        segment 300
@@ -46,6 +46,7 @@ final class LogLoader {
     private final SealedSegments sealed;
     private final Set<Long> cut = new HashSet<>();
     private long untoldBytes;
+    private boolean hasSplit;
 
     /** The log was committed up to here, and has given up bytes that it cannot read. */
     private long unreadableTo;
@@ -160,9 +161,12 @@ final class LogLoader {
                     && (knowsProducers || config.tier().enabled())) {
                 keepProducers(recovery.producers(), base);
             }
-            long next = segments.nextOffset(index, Long.MAX_VALUE);
-            intact = recovery.recover(segments.get(index), endOffset, next, new Keeping(flushedTo));
-            if (!intact && index + 1 < segments.size() && next <= flushedTo) {
+            intact = recovery.recover(
+                    segments.get(index),
+                    endOffset,
+                    segments.nextOffset(index, Long.MAX_VALUE),
+                    new Keeping(segments, index, from, flushedTo));
+            if (!intact && goesOnBehind(segments, index, flushedTo)) {
                 // The later segments may be the last copies of their records (safety rule R11).
                 cut.add(base);
                 intact = true;
@@ -188,23 +192,54 @@ final class LogLoader {
                 recovery.producers(),
                 segments.firstOffset(),
                 endOffset,
-                wasForced ? from : Long.MAX_VALUE);
+                wasForced || hasSplit ? from : Long.MAX_VALUE);
     }
 
-    /** Flushed records may follow the damage, and this may be their last copy (safety rule R12). */
+    /** Whether the damage at the end of this segment is a hole. Otherwise a power failure may have caused it. */
+    private boolean goesOnBehind(SegmentList segments, int index, long flushedTo) throws IOException {
+        long next = segments.nextOffset(index, Long.MAX_VALUE);
+        return index + 1 < segments.size() && (next <= flushedTo || sealed.isCutAt(next));
+    }
+
+    /** Acknowledged records may follow the damage in one segment, and this may be their last copy (safety rules R11, R12). */
     private final class Keeping implements SegmentRecovery.Cuts {
+        private final SegmentList segments;
+        private final int index;
+        private final long checkedFrom;
         private final long flushedTo;
 
-        Keeping(long flushedTo) {
+        Keeping(SegmentList segments, int index, long checkedFrom, long flushedTo) {
+            this.segments = segments;
+            this.index = index;
+            this.checkedFrom = checkedFrom;
             this.flushedTo = flushedTo;
         }
 
         @Override
         public void before(SegmentView whole, int position, long offset) throws IOException {
-            if (offset < flushedTo) {
-                KeptRecords kept = keep(whole.baseOffset(), "is damaged", offset);
-                kept.copy(whole, position, offset);
-                kept.move(List.of());
+            SegmentSplit split = new SegmentSplit(whole, position, offset, segments.nextOffset(index, Long.MAX_VALUE));
+            List<Long> runs = split.offsets();
+            if (offset >= flushedTo && runs.isEmpty()) {
+                return;
+            }
+            long holesUpTo = Math.max(flushedTo, sealed.lastCut());
+            List<Long> staying = runs.stream().filter(run -> run <= holesUpTo).toList();
+            long lostFrom = split.endAfter(staying.size());
+            boolean isCommitted = lostFrom < flushedTo
+                    || (staying.size() < runs.size()
+                            && lostFrom < context.checkpoints().highWatermark(partition));
+            String why = "the segment " + whole.baseOffset() + " is damaged at offset " + offset + ", and loses "
+                    + (staying.isEmpty() ? "its records from there on" : "the damaged records");
+            KeptRecords kept = isCommitted && !goesOnBehind(segments, index, flushedTo)
+                    ? KeptRecords.ofCutTail(context, partition, directory, why, nowMs)
+                    : new KeptRecords(context, partition, directory, why, nowMs);
+            kept.copy(whole, position, offset);
+            kept.move(List.of());
+            if (!staying.isEmpty()) {
+                sealed.splitting(staying, segments);
+                context.checkpoints().lowerRecoveryPoint(partition, checkedFrom);
+                hasSplit = true;
+                segments.insertAfter(index, split.write(staying.size(), context, directory, nowMs));
             }
         }
 
@@ -213,15 +248,11 @@ final class LogLoader {
             if (!salvages) {
                 throw failure;
             }
-            keep(readable.baseOffset(), "cannot be read", offset).exchange(readable);
+            String why = "the segment " + readable.baseOffset() + " cannot be read at offset " + offset
+                    + ", and loses its records from there on";
+            new KeptRecords(context, partition, directory, why, nowMs).exchange(readable);
             // Unlike the recovery point, it lies between two batches.
             unreadableTo = context.checkpoints().highWatermark(partition);
-        }
-
-        private KeptRecords keep(long segment, String fault, long offset) throws IOException {
-            String why = "the segment " + segment + " " + fault + " at offset " + offset
-                    + ", and loses its records from there on";
-            return new KeptRecords(context, partition, directory, why, nowMs);
         }
     }
 

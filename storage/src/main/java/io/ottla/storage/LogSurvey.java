@@ -77,7 +77,7 @@ final class LogSurvey {
                 file.release();
             }
         }
-        // No batch follows a damaged end of the log, so a start cuts it.
+        // No batch follows a damaged end of the log, so a recovery cuts it.
         holes.removeIf(hole -> hole.to() == Long.MAX_VALUE);
         boolean mayEndEarly = next == Long.MAX_VALUE
                 || holes.stream().anyMatch(hole -> hole.to() == next)

@@ -138,7 +138,8 @@ final class LogTruncation {
         if (lostFrom < end) {
             String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "
                     + (end - 1);
-            KeptRecords.ofCutTail(log, why, nowMs).move(segments.subList(firstLost, segments.size()));
+            KeptRecords.ofCutTail(log.context, log.partition, log.directory, why, nowMs)
+                    .move(segments.subList(firstLost, segments.size()));
         }
         deleteNewestFirst(segments);
         log.sealed.forget();

@@ -39,7 +39,7 @@ final class SealedSegments {
     private final SealedSegmentsFile file;
     private final Set<Long> gaps = new HashSet<>();
 
-    /** The ends of the holes that truncations have left. The recovery point is below them. */
+    /** The ends of the holes that truncations and recoveries have left. The recovery point is below them. */
     private final Set<Long> cuts = new HashSet<>();
 
     private List<Hole> holes = List.of();
@@ -168,17 +168,27 @@ final class SealedSegments {
         }
     }
 
+    /** Comes before a recovery splits a segment at these offsets. A crash within it then leaves holes before them too. */
+    void splitting(List<Long> offsets, SegmentList segments) throws IOException {
+        Optional<Content> known = file.read();
+        Content content = known.isPresent() ? known.get() : content(segments, 0);
+        Set<Long> all = new HashSet<>(content.cuts());
+        all.addAll(offsets);
+        file.write(content.withCuts(all));
+        disk.syncDirectory(directory);
+    }
+
     /** A recovery has ended the log here, behind a hole. Comes before {@link #check}. */
     void cutAt(long offset) {
         cuts.add(offset);
     }
 
-    /** Whether a truncation has left a hole that ends at this offset. For recovery. */
+    /** Whether a truncation or a recovery has left a hole that ends at this offset. For recovery. */
     boolean isCutAt(long offset) throws IOException {
         return file.read().filter(known -> known.cuts().contains(offset)).isPresent();
     }
 
-    /** Where the last hole ends that a truncation has left; 0 without one. For recovery. */
+    /** Where the last hole ends that a truncation or a recovery has left; 0 without one. For recovery. */
     long lastCut() throws IOException {
         return file.read().stream().flatMap(known -> known.cuts().stream()).reduce(0L, Math::max);
     }

@@ -63,8 +63,13 @@ final class SegmentCheck {
 
     /** Reads the whole file. Throws only where the process is to blame, as for too many open files. */
     List<Hole> findHoles() throws IOException {
+        return findHolesFrom(0, segment.baseOffset());
+    }
+
+    /** The same from this position on, where the batch of this offset is due. */
+    List<Hole> findHolesFrom(int position, long offset) throws IOException {
         List<Hole> holes = new ArrayList<>();
-        Place at = walk(new Place(0, segment.baseOffset()), segment.size(), BatchCursor.SCAN_WINDOW);
+        Place at = walk(new Place(position, offset), segment.size(), BatchCursor.SCAN_WINDOW);
         while (!isEnd(at, segment.size())) {
             // A large read fails for a bad sector anywhere in it, so the batches before that one are read singly.
             Place bad = walk(at, Math.min(segment.size(), at.position() + (long) BatchCursor.SCAN_WINDOW), 0);

@@ -1,12 +1,14 @@
 package io.ottla.storage;
 
 /**
- * Decides when a busy log is flushed although its settings do not ask for it. Otherwise the kernel collects gigabytes of dirty
- * pages and blocks appends while it writes them in one burst. Quiet logs are left to the kernel, which batches them better.
+ * Decides when a log is flushed although its settings do not ask for it. Otherwise the kernel collects gigabytes of dirty
+ * pages and blocks appends while it writes them in one burst. Quiet logs are left to the kernel, which batches them better, and are
+ * flushed only minutes later. That moves their recovery point, below which damage is a hole and not the end of the log.
  */
 final class WriteBehind {
     static final long MIN_BYTES = 32L << 20;
     static final long INTERVAL_MS = 5000;
+    static final long QUIET_INTERVAL_MS = 300_000;
 
     private long bytes;
     private long sinceMs;
@@ -17,7 +19,7 @@ final class WriteBehind {
     }
 
     boolean isDue(long nowMs) {
-        return bytes >= MIN_BYTES && nowMs - sinceMs >= INTERVAL_MS;
+        return bytes > 0 && nowMs - sinceMs >= (bytes >= MIN_BYTES ? INTERVAL_MS : QUIET_INTERVAL_MS);
     }
 
     void flushStarted(long uncoveredBytes, long nowMs) {

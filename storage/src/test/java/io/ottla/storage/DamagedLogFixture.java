@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.batch.BatchHeader;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -146,6 +149,16 @@ abstract class DamagedLogFixture extends LogFixture {
         damage(
                 file(offset / 10 * 10, SegmentFiles.LOG),
                 bytes -> bytes.put(position, (byte) (bytes.get(position) ^ mask)));
+    }
+
+    /** Flips a bit on the disk itself, so that it outlasts a power failure. */
+    void rot(long offset, int at) {
+        flip(offset, at, 1);
+        try (FileChannel channel = disk.open(file(offset / 10 * 10, SegmentFiles.LOG), Disk.Mode.READ)) {
+            channel.force(true);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     int position(long offset) {

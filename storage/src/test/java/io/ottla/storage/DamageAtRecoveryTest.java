@@ -1,0 +1,110 @@
+package io.ottla.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.storage.LogRepair.Outcome;
+import io.ottla.storage.simulated.InMemoryDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A recovery meets wrong bits in the active segment, which has the offsets 30 to 39 (safety rules R11, R12). */
+class DamageAtRecoveryTest extends DamagedLogFixture {
+    @ParameterizedTest
+    @ValueSource(ints = {10, 65})
+    void flushedDamageCostsOnlyItsOwnBatchesAlsoAfterAnotherCrash(int at) {
+        rot(32, 65);
+        rot(36, at);
+
+        for (int crashes = 0; crashes < 2; crashes++) {
+            disk.powerGone();
+            reopen();
+
+            assertServesAllBut(Set.of(32L, 36L)::contains);
+        }
+        assertThat(directory.takeShortened(Fixture.PARTITION)).isFalse();
+        assertThat(directory.strays().cutTails()).isEmpty();
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        assertWhole();
+    }
+
+    @Test
+    void aMissingIndexDoesNotMakeTheDamageLarger() throws IOException {
+        directory.close();
+        flip(23, 65, 1);
+        flip(33, 65, 1);
+        disk.delete(file(20, SegmentFiles.OFFSET_INDEX));
+
+        reopen();
+
+        assertServesAllBut(Set.of(23L, 33L)::contains);
+    }
+
+    @Test
+    void aPowerFailureAtAnyStepOfTheSplitLosesNothingMore() {
+        boolean died = true;
+        for (int steps = 0; died; steps++) {
+            DamagedLogFixture one = new DamagedLogFixture() {};
+            one.fill();
+            one.rot(32, 65);
+            one.rot(36, 65);
+            one.disk.powerGone();
+            one.disk.dieAfter(steps);
+            try {
+                one.reopen();
+                died = false;
+            } catch (InMemoryDisk.Died midway) {
+                // The next start finds what this one has left.
+            }
+            one.disk.powerGone();
+            one.reopen();
+
+            one.assertServesAllBut(Set.of(32L, 36L)::contains);
+        }
+    }
+
+    @Test
+    void aDamagedLastBatchEndsTheLogWithAWarning() {
+        rot(32, 65);
+        rot(39, 65);
+
+        disk.powerGone();
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(39);
+        assertThat(log.view().holes()).extracting(Hole::from).containsExactly(32L);
+        assertThat(directory.takeShortened(Fixture.PARTITION)).isTrue();
+        assertThat(directory.strays().cutTails()).hasSize(1);
+    }
+
+    @Test
+    void committedRecordsBehindUnflushedDamageAreSetAsideWithAWarning() {
+        Path file = file(30, SegmentFiles.LOG);
+        int flushedBytes = disk.content(file).length;
+        Fixture.appendMany(log, 3);
+        commitAll();
+        directory.checkpoint();
+        int allBytes = disk.content(file).length;
+        damage(file, bytes -> bytes.put(flushedBytes + 65, (byte) ~bytes.get(flushedBytes + 65)));
+
+        disk.processGone();
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(END);
+        List<Path> kept = directory.strays().cutTails();
+        assertThat(disk.content(SegmentFiles.path(kept.get(0), END, SegmentFiles.LOG)))
+                .hasSize(allBytes - flushedBytes);
+    }
+
+    @Test
+    void aQuietLogIsFlushedAfterMinutes() {
+        Fixture.appendMany(log, 1);
+
+        assertThat(log.isFlushDue(NOW + WriteBehind.QUIET_INTERVAL_MS - 1)).isFalse();
+        assertThat(log.isFlushDue(NOW + WriteBehind.QUIET_INTERVAL_MS)).isTrue();
+    }
+}
