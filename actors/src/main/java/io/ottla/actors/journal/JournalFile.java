@@ -39,11 +39,11 @@ final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Opens the file, empty if there is none.
+     * Opens the file, empty if there is none. Nothing is appended before {@link #cutUnfinishedWrite}.
      *
      * @throws JournalDamagedException if something else than an unfinished last write is damaged
      */
-    static JournalFile open(Path path) {
+    static JournalFile read(Path path) {
         try {
             JournalFile file = new JournalFile(path, channel(path));
             try {
@@ -83,6 +83,11 @@ final class JournalFile implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the journal " + path, e);
         }
+    }
+
+    /** The bytes of its whole writes. */
+    long end() {
+        return end;
     }
 
     /** What it begins after. */
@@ -199,7 +204,7 @@ final class JournalFile implements AutoCloseable {
         while (end < size) {
             Optional<Frame> frame = readAt(end, size);
             if (frame.isEmpty()) {
-                cutUnfinishedWrite(size);
+                requireUnfinishedWrite(size);
                 return;
             }
             take(frame.get());
@@ -238,17 +243,24 @@ final class JournalFile implements AutoCloseable {
         return Frame.decode(header.getInt(4), read(body, length));
     }
 
-    /** Cuts the file where the entries end, if what follows can only be a write that a crash interrupted. */
-    private void cutUnfinishedWrite(long size) throws IOException {
+    /** What follows the entries can only be a write that a crash interrupted. */
+    private void requireUnfinishedWrite(long size) throws IOException {
         if (end == 0 && !isOfFirstVersion(path)) {
             throw damaged("its beginning is unreadable, and was on disk before the file got its name");
         }
         if (!isUnfinishedWrite(size)) {
             throw damaged("a write is unreadable and others follow it");
         }
-        log.warn("{}: incomplete write at position {}; truncating {} bytes", path, end, size - end);
-        channel.truncate(end);
-        channel.force(true);
+    }
+
+    /** Cuts the file where the entries end. */
+    void cutUnfinishedWrite() throws IOException {
+        long size = channel.size();
+        if (size > end) {
+            log.warn("{}: incomplete write at position {}; truncating {} bytes", path, end, size - end);
+            channel.truncate(end);
+            channel.force(true);
+        }
     }
 
     /**

@@ -37,7 +37,7 @@ public final class QuorumRecovery {
      * @throws JournalDamagedException if it is damaged
      */
     public static Found run(Path folder, boolean execute) throws IOException {
-        try (VoterStore store = VoterStore.open(folder)) {
+        try (VoterStore store = execute ? VoterStore.open(folder) : VoterStore.read(folder)) {
             StoredJournal stored = store.stored();
             KnownVoters known = QuorumFolder.newestVoters(folder, stored);
             VoterAt own = known.voters().stream()

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * voters                   with whom the folder was formatted
  * known-voters             the newest voters it heard of
  * journal.log              the entries after a snapshot, which its first bytes name
+ * journal-end              how long that file has been
  * snapshot-INDEX-EPOCH     that snapshot
  * </pre>
  */
@@ -34,6 +35,7 @@ final class VoterStore implements AutoCloseable {
     private final Path folder;
     private final Promise promise;
     private final JournalFile log;
+    private final JournalEnd end;
     private final StoredJournal stored;
     private Snapshot base;
 
@@ -42,6 +44,7 @@ final class VoterStore implements AutoCloseable {
         this.promise = promise;
         this.log = log;
         this.base = base;
+        this.end = new JournalEnd(folder, promise.directoryId());
         this.stored =
                 new StoredJournal(promise.directoryId(), promise.writer(), base, log.takeEntries(), log.commitIndex());
     }
@@ -52,19 +55,47 @@ final class VoterStore implements AutoCloseable {
      * @throws JournalDamagedException if it is damaged anywhere but in its last, unfinished write
      */
     static VoterStore open(Path folder) {
+        VoterStore store = read(folder);
+        try {
+            store.log.cutUnfinishedWrite();
+            store.deleteOtherSnapshots();
+            return store;
+        } catch (IOException e) {
+            store.close();
+            throw new UncheckedIOException("cannot open the journal in " + folder, e);
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** As {@link #open}, for a caller that only reads. It changes nothing. */
+    static VoterStore read(Path folder) {
         Promise promise = Promise.load(folder.resolve(QuorumFolder.PROMISE))
                 .orElseThrow(() -> new JournalDamagedException("the journal in " + folder + " has lost its promise"));
         if (promise.epoch() > 0 && Files.notExists(folder.resolve(QuorumFolder.LOG))) {
             throw new JournalDamagedException("the journal in " + folder + " has lost its log");
         }
-        JournalFile log = JournalFile.open(folder.resolve(QuorumFolder.LOG));
+        JournalFile log = JournalFile.read(folder.resolve(QuorumFolder.LOG));
         try {
             VoterStore store = new VoterStore(folder, promise, log, base(folder, log.base()));
-            store.deleteOtherSnapshots();
+            store.requireWhole();
             return store;
         } catch (RuntimeException e) {
             log.close();
             throw e;
+        }
+    }
+
+    /** A voter that has forgotten entries must not vote under its old id (safety rule Q5). */
+    private void requireWhole() {
+        if (promise.epoch() > 0 && log.end() == 0) {
+            throw new JournalDamagedException("the journal in " + folder + " has lost its log: the file is empty");
+        }
+        long had = end.read(log.base());
+        if (log.end() < had) {
+            throw new JournalDamagedException("the journal in " + folder + " has lost its last entries: only "
+                    + log.end() + " of the " + had + " bytes that " + JournalEnd.NAME + " names are intact");
         }
     }
 
@@ -80,6 +111,7 @@ final class VoterStore implements AutoCloseable {
                     .save(folder.resolve(QuorumFolder.PROMISE));
         } else if (write instanceof DiskWrite.AppendEntries append) {
             log.append(append.entries(), append.commitIndex());
+            end.note(log.base(), log.end());
         } else if (write instanceof DiskWrite.Restart restart) {
             restart(restart);
         }
@@ -129,7 +161,12 @@ final class VoterStore implements AutoCloseable {
         if (next.index() > 0 && next.index() != base.index()) {
             DurableFile.replace(file(folder, next.index(), next.epoch()), new Frame.Whole(next).encode());
         }
-        log.restart(new Frame.Base(next.index(), next.epoch(), restart.commitIndex()), restart.entries());
+        Frame.Base begin = new Frame.Base(next.index(), next.epoch(), restart.commitIndex());
+        if (begin.equals(log.base())) {
+            end.forget();
+        }
+        log.restart(begin, restart.entries());
+        end.note(log.base(), log.end());
         base = next;
         deleteOtherSnapshots();
     }
@@ -196,6 +233,9 @@ final class VoterStore implements AutoCloseable {
 
     private static boolean isOfVoter(Path file) {
         String name = String.valueOf(file.getFileName());
-        return name.equals(QuorumFolder.PROMISE) || name.equals(QuorumFolder.LOG) || name.startsWith(SNAPSHOT);
+        return name.equals(QuorumFolder.PROMISE)
+                || name.equals(QuorumFolder.LOG)
+                || name.equals(JournalEnd.NAME)
+                || name.startsWith(SNAPSHOT);
     }
 }

@@ -16,7 +16,7 @@ class JournalFileTest {
         Frame.Base base = new Frame.Base(7, 1, 7);
         // Writing to a directory fails as writing to a full disk does.
         Path obstacle = Files.createDirectory(folder.resolve("journal.log.next"));
-        try (JournalFile file = JournalFile.open(folder.resolve("journal.log"))) {
+        try (JournalFile file = JournalFile.read(folder.resolve("journal.log"))) {
             assertThatThrownBy(() -> file.restart(base, List.of())).isInstanceOf(IOException.class);
             assertThat(file.isUnusable()).isFalse();
 

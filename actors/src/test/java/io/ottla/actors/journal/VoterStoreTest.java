@@ -97,12 +97,47 @@ class VoterStoreTest {
             kept = Files.size(log());
             store.write(new DiskWrite.AppendEntries(List.of(events(2, 1, 2, "second"), events(3, 1, 3, "third")), 1));
         }
+        asIfTheLastWriteHadNotEnded();
         byte[] whole = Files.readAllBytes(log());
         for (int length = (int) kept; length < whole.length; length++) {
             Files.write(log(), Arrays.copyOf(whole, length));
             assertThat(texts(reopened())).as("log cut to %d bytes", length).containsExactly("first");
             assertThat(Files.size(log())).isEqualTo(kept);
         }
+    }
+
+    @Test
+    void aJournalThatLosesAnyOfItsForcedBytesIsDamagedAndLeftAsItIs() throws IOException {
+        writeTwo();
+        byte[] whole = Files.readAllBytes(log());
+        for (int length = 0; length < whole.length; length++) {
+            Files.write(log(), Arrays.copyOf(whole, length));
+
+            assertThatThrownBy(this::reopened).as("%d bytes", length).isInstanceOf(JournalDamagedException.class);
+            assertThat(Files.size(log())).isEqualTo(length);
+        }
+    }
+
+    @Test
+    void anEmptyJournalOfAnOlderVersionIsDamaged() throws IOException {
+        writeTwo();
+        Files.delete(folder().resolve(JournalEnd.NAME));
+        Files.write(log(), new byte[0]);
+
+        assertThatThrownBy(this::reopened).hasMessageContaining("the file is empty");
+    }
+
+    @Test
+    void theDryRunOfARecoveryCutsAndDeletesNothing() throws IOException {
+        writeTwo();
+        Files.write(log(), new byte[100], StandardOpenOption.APPEND);
+        long size = Files.size(log());
+        Path snapshot = Files.createFile(folder().resolve(VoterStore.SNAPSHOT + "9-1"));
+
+        assertThat(QuorumRecovery.run(folder(), false).lastIndex()).isEqualTo(2);
+
+        assertThat(Files.size(log())).isEqualTo(size);
+        assertThat(snapshot).exists();
     }
 
     @Test
@@ -125,6 +160,7 @@ class VoterStoreTest {
             kept = Files.size(log());
             store.write(new DiskWrite.AppendEntries(List.of(events(2, 1, 2, "second".repeat(2_000))), 1));
         }
+        asIfTheLastWriteHadNotEnded();
         byte[] whole = Files.readAllBytes(log());
         for (int firstPage = 4_096; firstPage < whole.length; firstPage += 4_096) {
             byte[] torn = whole.clone();
@@ -308,6 +344,11 @@ class VoterStoreTest {
             store.write(new DiskWrite.AppendEntries(List.of(events(1, 1, 1, "first")), 0));
             store.write(new DiskWrite.AppendEntries(List.of(events(2, 1, 2, "second")), 1));
         }
+    }
+
+    /** The journal's length is noted only after a write has ended. */
+    private void asIfTheLastWriteHadNotEnded() throws IOException {
+        Files.delete(folder().resolve(JournalEnd.NAME));
     }
 
     private StoredJournal reopened() {
