@@ -82,7 +82,7 @@ final class CoordinatorRig implements AutoCloseable {
                 directory,
                 new PartitionActor.Settings(LogConfig.DEFAULT, new ReplicationRules(minInSyncReplicas, 30_000)),
                 CompletableFuture.completedFuture(true),
-                new PartitionActor.DiskThreads(handle -> ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
+                new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), ForkJoinPool.commonPool()),
                 Replication.ALONE,
                 new Elections(),
                 Clock.systemUTC()));
