@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>limits</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>keys</artifactId>
     </dependency>
     <dependency>

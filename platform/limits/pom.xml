@@ -10,5 +10,17 @@
   </parent>
   <artifactId>limits</artifactId>
   <name>Ottla :: limits</name>
-  <description>The bounds on heap and log lines that all ports share.</description>
+  <description>The bounds on heap, records and log lines that all ports share, and each user's part of them.</description>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
 </project>

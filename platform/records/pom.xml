@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>limits</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>schemas</artifactId>
     </dependency>
     <dependency>

@@ -19,7 +19,8 @@ class DependencyTest {
     static final ArchRule usesOnlyLowerModules = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io[.]ottla[.](?!(console|http|registry|records|schemas|parts|clients|web|text)[.]).*");
+            .haveNameMatching(
+                    "io[.]ottla[.](?!(console|http|registry|records|schemas|parts|clients|web|text|limits)[.]).*");
 
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()

@@ -15,6 +15,7 @@ import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.outbound.connection.Sockets;
+import io.ottla.protocol.quota.Quotas;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.check.CheckPart;
 import io.ottla.server.health.LoginsCheck;
@@ -117,7 +118,8 @@ final class NodeHttp {
                 access.tls(),
                 security,
                 resources,
-                options.dataDir());
+                options.dataDir(),
+                Quotas.of(Broker.of(broker), metrics.quotas())::charge);
         List<HealthCheck> checks = new ArrayList<>(nodeChecks);
         checks.add(resources.add(
                 OwnNameCheck.start(clients.bootstrap().nodeAddress().host())));

@@ -8,14 +8,20 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.ottla.clients.read.FetchingReader;
+import io.ottla.clients.read.RecordReader;
 import io.ottla.console.monitor.ClusterMonitor;
 import io.ottla.console.monitor.ConsoleJson;
+import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
 import io.ottla.console.records.OffsetLookup;
+import io.ottla.http.rest.RestPart;
 import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.limits.ReadMemory;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.PartContext;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.CallPool;
@@ -25,7 +31,6 @@ import io.ottla.web.endpoint.HttpError;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -35,7 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -45,25 +50,8 @@ import org.apache.kafka.common.errors.RetriableException;
 /** What the endpoints share: threads that may block, Kafka clients that act as the caller, and the monitor. */
 final class Backend implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Map<String, String> CONSUMER = Map.of(
-            "isolation.level",
-            "read_committed",
-            "auto.offset.reset",
-            "earliest",
-            "allow.auto.create.topics",
-            "false",
-            "enable.metrics.push",
-            "false",
-            "fetch.max.wait.ms",
-            "20",
-            "fetch.max.bytes",
-            String.valueOf(2 << 20),
-            "max.partition.fetch.bytes",
-            String.valueOf(256 << 10),
-            "max.poll.records",
-            "2000",
-            "default.api.timeout.ms",
-            String.valueOf(TIMEOUT.toMillis()));
+    private static final RecordReader.Options READING = new RecordReader.Options(
+            IsolationLevel.READ_COMMITTED, RecordReader.Reset.EARLIEST, 2 << 20, 256 << 10, 20);
 
     private static final int CLIENT_IDLE_SECONDS = 40;
     private static final int QUEUED_CALLS = 64;
@@ -71,10 +59,12 @@ final class Backend implements AutoCloseable {
     private final PartContext node;
     private final ClusterMonitor monitor;
     private final CallPool clientCalls = pool(8);
+    private final CallPool recordCalls = pool(8);
     private final CallPool monitorCalls = pool(4);
     private final CallPool localCalls = pool(2);
     private final IdleClients<Admin> admins;
-    private final IdleClients<Consumer<byte[], byte[]>> consumers;
+    private final IdleClients<RecordReader> readers;
+    private final ReadMemory memory;
     private final AtomicInteger clientNumber = new AtomicInteger();
 
     Backend(PartContext node) {
@@ -85,7 +75,9 @@ final class Backend implements AutoCloseable {
                 TimeUnit.SECONDS,
                 node.system().dispatchers().lookup(DispatcherSelector.blocking()));
         admins = new IdleClients<>(caller -> node.clients().as(caller).admin(clientId(), TIMEOUT), later);
-        consumers = new IdleClients<>(caller -> node.clients().as(caller).consumer(clientId(), CONSUMER), later);
+        readers = new IdleClients<>(
+                caller -> new FetchingReader(node.clients().as(caller).connections(clientId()), READING), later);
+        memory = RestPart.readMemory(node);
     }
 
     private static CallPool pool(int size) {
@@ -114,6 +106,11 @@ final class Backend implements AutoCloseable {
         return Endpoint.get(path, summary, reading(clientCalls, reader));
     }
 
+    /** The same for one that reads or decodes records. However many of these there are, they do not delay administration. */
+    Endpoint getRecords(String path, String summary, Function<Call, Object> reader) {
+        return Endpoint.get(path, summary, reading(recordCalls, reader));
+    }
+
     /** The same for a reader that waits only for the monitor. Calls to a dead broker do not delay it. */
     Endpoint getMonitored(String path, String summary, Function<Call, Object> reader) {
         return Endpoint.get(path, summary, reading(monitorCalls, reader));
@@ -127,6 +124,11 @@ final class Backend implements AutoCloseable {
     /** A handler whose work takes the body and may block. */
     Handler withBody(BiFunction<Call, ByteString, Object> work) {
         return Endpoint.blockingWithBody(clientCalls, (call, body) -> respond(() -> work.apply(call, body)));
+    }
+
+    /** The same for work that reads or writes records. */
+    Handler withRecordBody(BiFunction<Call, ByteString, Object> work) {
+        return Endpoint.blockingWithBody(recordCalls, (call, body) -> respond(() -> work.apply(call, body)));
     }
 
     private static Handler reading(CallPool pool, Function<Call, Object> reader) {
@@ -157,8 +159,12 @@ final class Backend implements AutoCloseable {
         return admins.use(call.caller(), work);
     }
 
-    <R> R withConsumer(Call call, Function<Consumer<byte[], byte[]>, R> work) {
-        return consumers.use(call.caller(), work);
+    <R> R withRecords(Call call, Function<BoundedRanges, R> work) {
+        return readers.use(call.caller(), reader -> {
+            try (BoundedRanges ranges = new BoundedRanges(reader, memory.account(Caller.principal(call.caller())))) {
+                return work.apply(ranges);
+            }
+        });
     }
 
     /** Whether the registry's topic exists. Asking the registry would create it. */
@@ -203,8 +209,8 @@ final class Backend implements AutoCloseable {
 
     @Override
     public void close() {
-        List.of(clientCalls, monitorCalls, localCalls).forEach(CallPool::close);
-        consumers.close();
+        List.of(clientCalls, recordCalls, monitorCalls, localCalls).forEach(CallPool::close);
+        readers.close();
         admins.close();
     }
 }

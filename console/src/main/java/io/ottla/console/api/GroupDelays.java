@@ -1,19 +1,17 @@
 package io.ottla.console.api;
 
 import io.ottla.clients.admin.PartitionLag;
+import io.ottla.records.search.Range;
+import io.ottla.records.search.RangeReader;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
@@ -21,10 +19,10 @@ import org.apache.kafka.common.acl.AclOperation;
 record GroupDelays(Backend backend) {
     private static final int MAX_PARTITIONS = 50;
     private static final Duration LIMIT = Duration.ofSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(100);
 
     Endpoint endpoint() {
-        return backend.get("/group/delay", "Show the age of a group's oldest unread record by topic", this::delays)
+        return backend.getRecords(
+                        "/group/delay", "Show the age of a group's oldest unread record by topic", this::delays)
                 .asking("group")
                 .answering("ConsoleGroupDelay")
                 .needs(Parameters.onGroup(AclOperation.DESCRIBE));
@@ -35,14 +33,17 @@ record GroupDelays(Backend backend) {
         GroupReader group = new GroupReader(backend, call);
         Map<TopicPartition, Long> committed = group.committed();
         committed.keySet().removeIf(one -> !call.rights().may(AclOperation.READ, AclResource.topic(one.topic())));
-        Map<TopicPartition, Long> next = new HashMap<>();
+        Map<TopicPartition, Range> next = new HashMap<>();
         group.places(committed.keySet()).entrySet().stream()
                 .filter(entry -> unread(entry.getValue()) > 0)
                 .sorted(Comparator.comparingLong(entry -> -unread(entry.getValue())))
                 .limit(MAX_PARTITIONS)
-                .forEach(entry -> next.put(entry.getKey(), firstUnread(entry.getValue())));
-        return Map.of(
-                "delay_ms", next.isEmpty() ? Map.of() : backend.withConsumer(call, consumer -> ages(consumer, next)));
+                .forEach(entry -> next.put(
+                        entry.getKey(),
+                        new Range(
+                                firstUnread(entry.getValue()),
+                                firstUnread(entry.getValue()) + unread(entry.getValue()))));
+        return Map.of("delay_ms", next.isEmpty() ? Map.of() : backend.withRecords(call, reader -> ages(reader, next)));
     }
 
     private static long unread(PartitionLag place) {
@@ -54,30 +55,20 @@ record GroupDelays(Backend backend) {
                 Objects.requireNonNullElse(place.committed(), 0L), Objects.requireNonNullElse(place.start(), 0L));
     }
 
-    private static Map<String, Long> ages(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> next) {
+    /** Markers and open transactions are lag without a record to read. */
+    private static Map<String, Long> ages(RangeReader reader, Map<TopicPartition, Range> unread) {
         Map<String, Long> ages = new TreeMap<>();
-        Set<TopicPartition> waiting = new HashSet<>(next.keySet());
         long deadline = System.nanoTime() + LIMIT.toNanos();
-        try {
-            consumer.assign(waiting);
-            next.forEach(consumer::seek);
-            while (!waiting.isEmpty() && System.nanoTime() - deadline < 0) {
-                for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                    if (waiting.remove(new TopicPartition(record.topic(), record.partition()))
-                            && record.timestamp() >= 0) {
+        var unused = reader.read(
+                unread,
+                first -> {
+                    if (first.timestamp() >= 0) {
                         ages.merge(
-                                record.topic(),
-                                Math.max(0, System.currentTimeMillis() - record.timestamp()),
-                                Math::max);
+                                first.topic(), Math.max(0, System.currentTimeMillis() - first.timestamp()), Math::max);
                     }
-                }
-                // Markers and open transactions are lag without a record to read.
-                waiting.removeIf(one -> consumer.currentLag(one).orElse(1) <= 0);
-                consumer.assign(waiting);
-            }
-            return ages;
-        } finally {
-            consumer.unsubscribe();
-        }
+                    return false;
+                },
+                () -> System.nanoTime() - deadline >= 0);
+        return ages;
     }
 }

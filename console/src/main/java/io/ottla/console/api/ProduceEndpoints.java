@@ -48,7 +48,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
 
     List<Endpoint> all() {
         return List.of(
-                backend.get(
+                backend.getRecords(
                                 "/sample",
                                 "Show data that fits a subject's newest schema",
                                 call -> RecordAccess.refusing(() -> sample(call)))
@@ -58,14 +58,15 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                 Endpoint.post(
                                 "/topics/{topic}/records",
                                 "Write one record",
-                                backend.withBody((call, body) -> RecordAccess.refusing(() -> produce(call, body))))
+                                backend.withRecordBody(
+                                        (call, body) -> RecordAccess.refusing(() -> produce(call, body))))
                         .taking("ConsoleRecordDraft")
                         .answering("ConsoleWritten")
                         .needs(Parameters.onTopic(AclOperation.WRITE)),
                 Endpoint.post(
                                 "/topics/{topic}/send-back",
                                 "Send dead letters back to their topics",
-                                backend.withBody(this::sendBack))
+                                backend.withRecordBody(this::sendBack))
                         .taking("ConsoleLetters")
                         .answering("ConsoleSentBack")
                         .needs(Parameters.onTopic(AclOperation.READ)));
@@ -90,7 +91,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                 .map(source -> {
                     String from = Objects.requireNonNullElse(source.topic(), topic);
                     call.rights().require(AclOperation.READ, AclResource.topic(from));
-                    return records.recordAt(call, from, source.partition(), source.offset());
+                    return RecordAccess.whole(records.recordAt(call, from, source.partition(), source.offset()));
                 });
         ProducerRecord<byte @Nullable [], byte @Nullable []> record =
                 draft.encode(topic, records.schemas(call), original);
@@ -108,7 +109,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
         long deadline = System.nanoTime() + SENDING_TIME.toNanos();
         return records.writing(
                 call,
-                producer -> records.reading(call, reader -> {
+                producer -> backend.withRecords(call, reader -> {
                     int sent = 0;
                     for (; sent < places.size() && (sent == 0 || System.nanoTime() - deadline < 0); sent++) {
                         RecordDraft.Place place = Objects.requireNonNull(places.get(sent));
@@ -133,7 +134,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
     }
 
     private void sendBack(Call call, Producer<byte[], byte[]> producer, ConsumerRecord<byte[], byte[]> letter) {
-        String origin = DeadLetters.origin(letter)
+        String origin = DeadLetters.origin(RecordAccess.whole(letter))
                 .orElseThrow(() -> HttpError.of(400, "No header names the topic that it came from"));
         call.rights().require(AclOperation.WRITE, AclResource.topic(origin));
         records.send(

@@ -1,15 +1,19 @@
 package io.ottla.console.api;
 
 import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
 import io.ottla.http.rest.schema.RegistryCatalog;
+import io.ottla.limits.ByteMeters;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.Format;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.records.search.Range;
-import io.ottla.records.search.RangeReader;
 import io.ottla.registry.api.RegistryPart;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads, decodes and writes records with the rights of a caller. The methods block. */
 record RecordAccess(Backend backend) {
+    private static final String UNANSWERED = "The partition has no leader that answers; retry";
+    private static final String QUOTA_CLIENT_ID = "ottla-console";
     private static final int MAX_DECODED_MIB = 1;
     private static final long TIMEOUT_MS = Backend.TIMEOUT.toMillis();
     private static final Map<String, Object> PRODUCER = Map.of(
@@ -80,30 +86,19 @@ record RecordAccess(Backend backend) {
                 .orElseThrow();
     }
 
-    <R> R reading(Call call, Function<RangeReader, R> work) {
-        return backend.withConsumer(call, consumer -> {
-            try {
-                return work.apply(RangeReader.of(consumer));
-            } finally {
-                // This frees what was fetched ahead.
-                consumer.unsubscribe();
-            }
-        });
-    }
-
     /** The committed record at an offset. */
     ConsumerRecord<byte[], byte[]> recordAt(Call call, String topic, int number, long offset) {
         TopicPartition partition = new TopicPartition(topic, number);
         LogRanges logs =
                 backend.read(call, topic, backend.partitions(topic, Optional.of((long) number)), LogRanges::stable);
         if (logs.ends().isEmpty()) {
-            throw unanswered();
+            throw HttpError.of(503, UNANSWERED);
         }
-        return reading(call, reader -> recordAt(reader, logs, partition, offset));
+        return backend.withRecords(call, reader -> recordAt(reader, logs, partition, offset));
     }
 
     static ConsumerRecord<byte[], byte[]> recordAt(
-            RangeReader reader, LogRanges logs, TopicPartition partition, long offset) {
+            BoundedRanges reader, LogRanges logs, TopicPartition partition, long offset) {
         List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
         long deadline = System.nanoTime() + Backend.TIMEOUT.toNanos();
         if (logs.clamp(partition, offset) == offset && offset < logs.end(partition)) {
@@ -112,7 +107,7 @@ record RecordAccess(Backend backend) {
                     found::add,
                     () -> System.nanoTime() - deadline > 0);
             if (reached.containsValue(offset)) {
-                throw unanswered();
+                throw reader.whyNothing(UNANSWERED);
             }
         }
         return found.stream()
@@ -121,8 +116,15 @@ record RecordAccess(Backend backend) {
                         404, "Offset " + offset + " has no record: it was deleted, compacted or not committed"));
     }
 
-    private static HttpError unanswered() {
-        return HttpError.of(503, "The partition has no leader that answers; retry");
+    /** Refuses a record whose content was not read, because a copy of it would be empty. */
+    static ConsumerRecord<byte[], byte[]> whole(ConsumerRecord<byte[], byte[]> record) {
+        if (record instanceof OversizedRecord oversized) {
+            throw HttpError.of(
+                    413,
+                    "Offset " + record.offset() + " of partition " + record.partition() + " cannot be copied. "
+                            + oversized.reason());
+        }
+        return record;
     }
 
     /** The producer ends with the work. An idle one would ask for its topics again, and so create one that was deleted. */
@@ -147,8 +149,23 @@ record RecordAccess(Backend backend) {
         requireUsersTopic(record.topic());
         backend.partitions(
                 record.topic(), Optional.ofNullable(record.partition()).map(Long::valueOf));
+        // The broker's delay would end with this call's producer.
+        long delayMs = charge(call, 0);
+        if (delayMs > 0) {
+            LimitRefusals.HTTP_QUOTA.add();
+            throw HttpError.of(
+                    429,
+                    "You have written more than your quota producer_byte_rate allows; retry in " + (delayMs / 1_000 + 1)
+                            + " s");
+        }
         try {
-            return producer.send(record).get();
+            RecordMetadata sent = producer.send(record).get();
+            long headers = Stream.of(record.headers().toArray())
+                    .mapToLong(header -> header.value() == null ? 0 : header.value().length)
+                    .sum();
+            long unused = charge(
+                    call, headers + Math.max(0, sent.serializedKeySize()) + Math.max(0, sent.serializedValueSize()));
+            return sent;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException) {
                 throw HttpError.of(
@@ -158,5 +175,11 @@ record RecordAccess(Backend backend) {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
+    }
+
+    private long charge(Call call, long bytes) {
+        return backend.node()
+                .meters()
+                .charge(ByteMeters.Direction.WRITE, Caller.principal(call.caller()), QUOTA_CLIENT_ID, bytes);
     }
 }

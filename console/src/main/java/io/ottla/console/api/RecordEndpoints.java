@@ -61,7 +61,7 @@ final class RecordEndpoints {
     List<Endpoint> all() {
         Right read = Parameters.onTopic(AclOperation.READ);
         List<Endpoint> all = new ArrayList<>(List.of(
-                backend.get(
+                backend.getRecords(
                                 "/topics/{topic}/records",
                                 "Search and decode records",
                                 call -> RecordAccess.refusing(() -> search(call)))
@@ -81,7 +81,10 @@ final class RecordEndpoints {
                                 "download")
                         .answering("ConsoleRecords")
                         .needs(read),
-                backend.get("/topics/{topic}/partitions/{partition}/records/{offset}", "Decode one record", this::one)
+                backend.getRecords(
+                                "/topics/{topic}/partitions/{partition}/records/{offset}",
+                                "Decode one record",
+                                this::one)
                         .asking("format", "key_format", "value_format")
                         .answering("ConsoleRecord")
                         .needs(read),
@@ -114,7 +117,7 @@ final class RecordEndpoints {
         List<ClusterFacts.Partition> partitions = backend.partitions(topic, call.queryNumber("partition"));
         return backend.read(call, topic, partitions, written -> {
             LogRanges stable = written.stable();
-            RecordSearch.Step step = records.reading(call, reader -> search.run(reader, stable));
+            RecordSearch.Step step = backend.withRecords(call, reader -> search.run(reader, stable));
             return new Found(
                     listed
                             ? step.matches().stream()
@@ -141,8 +144,12 @@ final class RecordEndpoints {
     private static String lines(
             List<ConsumerRecord<byte[], byte[]>> matches, RecordDecoder decoder, boolean csv, boolean first) {
         StringBuilder text = new StringBuilder(csv && first ? Csv.HEADING : "");
-        matches.forEach(record -> text.append(
-                csv ? Csv.row(record, decoder.show(record)) : JsonLines.write(record, decoder.show(record)) + "\n"));
+        matches.stream()
+                .map(RecordAccess::whole)
+                .forEach(record -> text.append(
+                        csv
+                                ? Csv.row(record, decoder.show(record))
+                                : JsonLines.write(record, decoder.show(record)) + "\n"));
         decoder.outage().ifPresent(outage -> {
             throw outage;
         });

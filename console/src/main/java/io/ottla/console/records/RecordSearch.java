@@ -1,10 +1,8 @@
 package io.ottla.console.records;
 
 import io.ottla.records.search.Range;
-import io.ottla.records.search.RangeReader;
 import io.ottla.records.search.RecordFilter;
 import io.ottla.records.search.TopicSearch;
-import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -40,13 +38,13 @@ public record RecordSearch(String from, long at, Cursor cursor, Cursor until, Re
     public record Step(List<ConsumerRecord<byte[], byte[]>> matches, Progress progress) {}
 
     /** Searches what lies before the first open transaction. */
-    public Step run(RangeReader reader, LogRanges stable) {
+    public Step run(BoundedRanges reader, LogRanges stable) {
         boolean tail = from.equals("newest") || from.equals("end");
         boolean older = from.equals("older");
         Map<TopicPartition, Range> ranges = new HashMap<>();
         stable.locate(from, at).forEach((partition, start) -> ranges.put(partition, range(stable, partition, start)));
         TopicSearch search = new TopicSearch(reader, ranges, tail || older, filter);
-        List<ConsumerRecord<byte[], byte[]>> matches = step(search);
+        List<ConsumerRecord<byte[], byte[]>> matches = step(search, reader);
         Map<TopicPartition, Range> rest = search.rest();
         long before = rest.entrySet().stream()
                 .mapToLong(one -> one.getValue().until() - stable.clamp(one.getKey(), 0))
@@ -73,7 +71,7 @@ public record RecordSearch(String from, long at, Cursor cursor, Cursor until, Re
                         logs.clamp(partition, until.at(partition, end)));
     }
 
-    private List<ConsumerRecord<byte[], byte[]>> step(TopicSearch search) {
+    private List<ConsumerRecord<byte[], byte[]>> step(TopicSearch search, BoundedRanges reader) {
         long began = System.nanoTime();
         long before = search.remaining();
         List<ConsumerRecord<byte[], byte[]>> matches = search.next(limit, () -> {
@@ -81,7 +79,7 @@ public record RecordSearch(String from, long at, Cursor cursor, Cursor until, Re
             return taken.compareTo(search.remaining() < before ? STEP : LONGEST_STEP) > 0;
         });
         if (before > 0 && search.remaining() == before) {
-            throw HttpError.of(503, "The partitions' leaders do not answer in time; retry, or choose one partition");
+            throw reader.whyNothing("The partitions' leaders do not answer in time; retry, or choose one partition");
         }
         return matches;
     }

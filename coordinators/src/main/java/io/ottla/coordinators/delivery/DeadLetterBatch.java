@@ -4,16 +4,16 @@ import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterForm;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Standing;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.BatchRecords;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
@@ -22,14 +22,12 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.AbstractRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,10 +71,9 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                 : Compression.of(source.compressionType()).build();
         try (MemoryRecordsBuilder letters =
                         MemoryRecords.builder(ByteBuffer.allocate(1024), compression, TimestampType.CREATE_TIME, 0L);
-                CloseableIterator<Record> records = source instanceof DefaultRecordBatch batch
-                                && !batch.isControlBatch()
-                        ? batch.streamingIterator(BufferSupplier.NO_CACHING, RecordLimit.inBatchOf(batch.sizeInBytes()))
-                        : CloseableIterator.wrap(Collections.emptyIterator())) {
+                BatchRecords records = source == null || source.isControlBatch()
+                        ? null
+                        : new BatchRecords(origin.partition(), source, BufferSupplier.NO_CACHING)) {
             Writer writer = new Writer(origin, letters, records, form, maxBatchBytes, wallMs);
             for (Run run : failed) {
                 if (run.first() > last || !writer.add(run.within(first, last))) {
@@ -106,17 +103,16 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         final List<Run> covered = new ArrayList<>();
         private final Origin origin;
         private final MemoryRecordsBuilder letters;
-        private final Iterator<Record> records;
+        private final @Nullable BatchRecords records;
         private final LetterForm form;
         private final long wallMs;
-        private @Nullable Record ahead;
         private long room;
-        private boolean tooLarge;
+        private boolean bare;
 
         Writer(
                 Origin origin,
                 MemoryRecordsBuilder letters,
-                Iterator<Record> records,
+                @Nullable BatchRecords records,
                 LetterForm form,
                 int maxBatchBytes,
                 long wallMs) {
@@ -125,7 +121,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             this.records = records;
             this.form = form;
             this.room = form.size() == LetterForm.Size.MANY ? Math.min(MAX_BYTES, maxBatchBytes / 2) : 0;
-            this.tooLarge = form.size() == LetterForm.Size.BARE;
+            this.bare = form.size() == LetterForm.Size.BARE;
             this.wallMs = wallMs;
         }
 
@@ -148,21 +144,28 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             return offset > run.last();
         }
 
-        private @Nullable Record recordAt(long offset) {
-            try {
-                while (!tooLarge && (ahead == null || ahead.offset() < offset) && records.hasNext()) {
-                    ahead = records.next();
-                }
-            } catch (InvalidRecordException beyondLimit) {
-                tooLarge = true;
+        /** Offsets must rise from call to call. */
+        private @Nullable ConsumerRecord<byte[], byte[]> recordAt(long offset) {
+            if (records == null || bare) {
+                return null;
             }
-            return ahead != null && ahead.offset() == offset ? ahead : null;
+            try {
+                boolean more = true;
+                while (more && records.offset() < offset) {
+                    more = records.next();
+                }
+                return records.offset() == offset ? records.read(Optional.empty()) : null;
+            } catch (InvalidRecordException malformed) {
+                bare = true;
+                return null;
+            }
         }
 
-        private SimpleRecord letter(long offset, Standing standing, @Nullable Record record) {
+        private SimpleRecord letter(long offset, Standing standing, @Nullable ConsumerRecord<byte[], byte[]> record) {
             boolean rejected = standing.rejected()
                     || standing.deliveryCount() < origin.rules().deliveryLimit();
-            List<Header> headers = new ArrayList<>(record == null ? List.of() : List.of(record.headers()));
+            List<Header> headers = new ArrayList<>(
+                    record == null ? List.of() : List.of(record.headers().toArray()));
             // A producer must not choose the topic to which its letter is sent back.
             headers.removeIf(header -> header.key().startsWith(HEADER));
             headers.add(header("topic", origin.partition().topic()));
@@ -173,11 +176,11 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
             String cause = rejected ? "A worker rejected the record." : "The record reached the delivery count limit.";
             headers.add(header(
                     "message",
-                    tooLarge
-                            ? cause + " The record, or one before it in its batch, is too large to be copied."
+                    bare || record instanceof OversizedRecord
+                            ? cause + " The record is too large to be copied."
                             : cause));
-            ByteBuffer key = record == null ? null : record.key();
-            ByteBuffer value = record == null ? null : record.value();
+            ByteBuffer key = record == null ? null : Utils.wrapNullable(record.key());
+            ByteBuffer value = record == null ? null : Utils.wrapNullable(record.value());
             return new SimpleRecord(
                     wallMs,
                     key == null && form.keyed()

@@ -10,6 +10,7 @@ import io.ottla.http.rest.schema.RegistryFormats;
 import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.settings.RestSettingsBuilder;
+import io.ottla.limits.ReadMemory;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -64,7 +65,7 @@ public final class RestPart implements Part {
                             RestSettingsBuilder.HEAP_PERCENT,
                             Range.between(1, 80),
                             MEDIUM,
-                            "The part of the heap for the fetched records and the responses of all instances.")
+                            "The part of the heap for the records that members, queues, streams and the console read.")
                     .define(
                             RegistryFormats.ALLOW_NULL,
                             ConfigDef.Type.BOOLEAN,
@@ -113,6 +114,12 @@ public final class RestPart implements Part {
         return new Running(proxy, proxy.health(), proxy);
     }
 
+    /** The node's one budget for the records that HTTP callers read, also in the console. */
+    public static ReadMemory readMemory(PartContext node) {
+        int percent = node.settings(SETTINGS).getInt("consumer.heap.percent");
+        return node.shared(ReadMemory.class, () -> new ReadMemory(RestSettingsBuilder.heapShare(percent)));
+    }
+
     private static RestSettings restSettings(PartContext node) {
         AbstractConfig settings = node.settings(SETTINGS);
         return RestSettings.builder(node.clients(), node.peers())
@@ -121,7 +128,8 @@ public final class RestPart implements Part {
                         settings.getLong("produce.max.records.per.sec"), settings.getLong("produce.max.bytes.per.sec")))
                 .maxInstances(settings.getInt("consumer.max.instances"))
                 .instanceTimeout(Duration.ofMillis(settings.getInt("consumer.instance.timeout.ms")))
-                .readMemoryBytes(RestSettingsBuilder.heapShare(settings.getInt("consumer.heap.percent")))
+                .readMemory(readMemory(node))
+                .meters(node.meters())
                 .ignoreResets(settings.getBoolean("consumer.ignore.resets"))
                 .build();
     }

@@ -109,7 +109,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
         MemberService service = members();
-        Queues leasing = new Queues(kafka.settings(), service.memory());
+        Queues leasing = new Queues(kafka.settings());
         queues = leasing;
         Acknowledgements acknowledgements = new Acknowledgements(leasing, kafka.settings(), system);
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.SmallClusters;
 import io.ottla.integration.rest.RestClient;
+import io.ottla.limits.RecordLimit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,8 +139,9 @@ class BadWorkersTest extends QueueNode {
                         "errors.deadletterqueue.copy.record.enable=true")
                 .startingAt(0);
         cluster.send("large", null, "x".repeat(6_000));
-        try (var producer = queue.producer(Map.of("compression.type", "zstd", "max.request.size", 30 << 20))) {
-            producer.send(new ProducerRecord<>("large", "huge", "x".repeat(17 << 20)))
+        try (var producer = queue.producer(
+                Map.of("compression.type", "zstd", "max.request.size", 1 << 30, "buffer.memory", 1 << 30))) {
+            producer.send(new ProducerRecord<>("large", "huge", "x".repeat((int) RecordLimit.inBatchOf(0))))
                     .get();
         }
         cluster.send("large", "small", "x");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.limits.ReadMemory;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.net.Socket;
@@ -202,7 +203,7 @@ class MemberDeliveryTest {
     void membersTakeTurnsWhenMemoryIsShortAndKeepTheirPositions() {
         produce(10, 200_000);
         try (ProxyNode small =
-                new ProxyNode(broker.bootstrapServers(), settings -> settings.readMemoryBytes(1 << 20))) {
+                new ProxyNode(broker.bootstrapServers(), settings -> settings.readMemory(new ReadMemory(1 << 20)))) {
             String assigned = instance(small, name + "-assigned") + "&max_bytes=1";
             String subscribed = member(small, "me", false) + "/records?max_records=1&timeout_ms=30000";
             for (long offset = 0; offset < 2; offset++) {

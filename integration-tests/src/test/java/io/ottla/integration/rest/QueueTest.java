@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
-import io.ottla.http.rest.member.ReadMemory;
 import io.ottla.http.rest.queue.QueueId;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
@@ -348,7 +347,7 @@ class QueueTest {
         int count = 10_000;
         QueueCalls queue = queue("crowd", 6);
         var settings = RestSettings.of(ClusterClients.anonymous(nodes.bootstrapServers()), new TestPeers());
-        try (Queues queues = new Queues(settings, new ReadMemory(64 << 20))) {
+        try (Queues queues = new Queues(settings)) {
             QueueId id = new QueueId("User:ANONYMOUS", queue.name, queue.name);
             queues.join(queues.worker(id, 1, () -> false)).toCompletableFuture().get();
             var takes = IntStream.range(0, count)

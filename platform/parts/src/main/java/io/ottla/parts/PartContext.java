@@ -3,6 +3,7 @@ package io.ottla.parts;
 import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
+import io.ottla.limits.ByteMeters;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
 import io.ottla.web.endpoint.CallObserver;
@@ -32,6 +33,9 @@ public interface PartContext {
      * @param withPassword whether to prefer a listener that accepts passwords to a plaintext one
      */
     Map<String, Object> userConnection(boolean withPassword);
+
+    /** The meters of the HTTP port's byte quotas. */
+    ByteMeters meters();
 
     /** Times the calls of endpoints for {@code /metrics}. */
     CallObserver observer();

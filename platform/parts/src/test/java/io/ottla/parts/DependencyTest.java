@@ -14,7 +14,7 @@ class DependencyTest {
     static final ArchRule reachesBrokersByTheClientApiAlone = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io[.]ottla[.](?!(parts|clients|web|text)[.]).*");
+            .haveNameMatching("io[.]ottla[.](?!(parts|clients|web|text|limits)[.]).*");
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =

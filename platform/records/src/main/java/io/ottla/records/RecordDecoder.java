@@ -1,5 +1,6 @@
 package io.ottla.records;
 
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.DecodedSize;
 import io.ottla.records.codec.JsonData;
@@ -49,6 +50,18 @@ public final class RecordDecoder {
 
     /** The whole record as text. */
     public ShownRecord show(ConsumerRecord<byte[], byte[]> record) {
+        if (record instanceof OversizedRecord oversized) {
+            Payload notRead = new Payload(
+                    "text",
+                    (int) Math.min(Integer.MAX_VALUE, oversized.bytes()),
+                    "",
+                    true,
+                    "Not read: " + oversized.reason(),
+                    null,
+                    null);
+            return new ShownRecord(
+                    record.partition(), record.offset(), record.timestamp(), null, notRead, List.of(), 0, null);
+        }
         List<ShownRecord.ShownHeader> headers = new ArrayList<>();
         DecodedSize ofHeaders = limit.sizeFor(0);
         record.headers()

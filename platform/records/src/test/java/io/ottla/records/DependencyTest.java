@@ -11,8 +11,10 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "io.ottla.records", importOptions = ImportOption.DoNotIncludeTests.class)
 class DependencyTest {
     @ArchTest
-    static final ArchRule usesOnlySchemas =
-            noClasses().should().dependOnClassesThat().haveNameMatching("io[.]ottla[.](?!(records|schemas)[.]).*");
+    static final ArchRule usesOnlySchemasAndLimits = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("io[.]ottla[.](?!(limits|records|schemas)[.]).*");
 
     @ArchTest
     static final ArchRule usesNoAkkaFilesOrClocks = noClasses()

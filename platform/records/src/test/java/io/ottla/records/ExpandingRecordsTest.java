@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.records.codec.DecodeLimit;
-import io.ottla.records.codec.DecodedSize;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.schemas.Framing;
@@ -92,10 +92,10 @@ class ExpandingRecordsTest {
     @ParameterizedTest(name = "{index}: {0}")
     @MethodSource("expanding")
     void isShownAsNotDecoded(String name, OneSchema schema, byte[] data) {
-        long refusals = DecodedSize.refusals();
+        long refusals = LimitRefusals.DECODED_SIZE.count();
 
         assertThat(show(schema, LIMIT, data).problem()).matches(REFUSAL);
-        assertThat(DecodedSize.refusals()).isGreaterThan(refusals);
+        assertThat(LimitRefusals.DECODED_SIZE.count()).isGreaterThan(refusals);
         assertThat(show(schema, new DecodeLimit(32 << 20), data).problem()).isNull();
     }
 

@@ -18,7 +18,9 @@ final class Connection {
     private int requests;
     private long deadline;
     private boolean ending;
-    private volatile boolean streaming;
+    /** The principal whose stream it carries. */
+    private volatile @Nullable String streaming;
+
     private volatile boolean upgraded;
     private volatile @Nullable Delivery lastResponse;
 
@@ -35,7 +37,7 @@ final class Connection {
 
     synchronized void answered(long nextDeadline) {
         requests--;
-        streaming = false;
+        streaming = null;
         deadline = nextDeadline;
     }
 
@@ -46,8 +48,8 @@ final class Connection {
         }
     }
 
-    void startStreaming() {
-        streaming = true;
+    void startStreaming(String principal) {
+        streaming = principal;
     }
 
     /** From here on the client sends WebSocket frames, not requests. */
@@ -60,7 +62,11 @@ final class Connection {
     }
 
     boolean isStreaming() {
-        return streaming && isOpen();
+        return streamer().isPresent();
+    }
+
+    Optional<String> streamer() {
+        return Optional.ofNullable(streaming).filter(principal -> isOpen());
     }
 
     Footprint footprint() {

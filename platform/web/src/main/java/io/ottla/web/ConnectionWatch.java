@@ -1,6 +1,7 @@
 package io.ottla.web;
 
 import akka.io.Inet;
+import io.ottla.limits.Shares;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -95,9 +96,13 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
         connection.answered(nanos.getAsLong() + idleNanos + headNanos);
     }
 
-    synchronized boolean reserveStream(Connection connection) {
-        if (!hasMoreThan(maxStreams - 1, Connection::isStreaming)) {
-            connection.startStreaming();
+    synchronized boolean reserveStream(Connection connection, String principal) {
+        Shares streams = new Shares(maxStreams, (maxServed - maxStreams) / 2);
+        if (connections.size() >= maxStreams) {
+            connections.values().forEach(other -> other.streamer().ifPresent(owner -> streams.add(owner, 1)));
+        }
+        if (streams.hasRoom(principal, 1)) {
+            connection.startStreaming(principal);
         }
         return connection.isStreaming();
     }

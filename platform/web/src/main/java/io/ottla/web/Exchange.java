@@ -82,9 +82,9 @@ public final class Exchange {
         delivery.lost();
     }
 
-    /** Takes one of the places for endless responses; false if none is free. It is released with the response. */
-    public boolean reserveStream() {
-        return connection.map(watch::reserveStream).orElse(true);
+    /** Takes one of the places for endless responses; false if the principal has its share. It is released with the response. */
+    public boolean reserveStream(String principal) {
+        return connection.map(open -> watch.reserveStream(open, principal)).orElse(true);
     }
 
     /**

@@ -35,7 +35,7 @@ class LargeExchangesTest {
                 new HttpLimits(1024, 4, Duration.ofSeconds(60), Duration.ofSeconds(75), Duration.ofMillis(1));
         RouteSource streams = () -> path(
                 "stream",
-                () -> extractRequest(request -> Exchange.of(request).reserveStream()
+                () -> extractRequest(request -> Exchange.of(request).reserveStream(Caller.of(request))
                         ? complete(HttpEntities.createChunked(
                                 ContentTypes.APPLICATION_JSON,
                                 Source.single(ByteString.fromString("1")).concat(Source.never())))

@@ -6,6 +6,7 @@ import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.ByteMeters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -48,6 +49,23 @@ public final class Quotas {
             enforced.add(metered(handler));
         }
         return enforced;
+    }
+
+    /** Charges what a caller of the HTTP port reads or writes. See {@link ByteMeters#charge}. */
+    public long charge(ByteMeters.Direction direction, String principal, String clientId, long bytes) {
+        QuotaType type = direction == ByteMeters.Direction.READ ? QuotaType.FETCH : QuotaType.PRODUCE;
+        Limit limit = limits.get()
+                .find(type, principal.substring(principal.indexOf(':') + 1), clientId)
+                .orElse(null);
+        if (limit == null) {
+            return 0;
+        }
+        long delayMs =
+                Math.min(Integer.MAX_VALUE, usage.rate(limit).charge((double) bytes, limit.perSecond(), Uptime.ms()));
+        if (delayMs > 0) {
+            metrics.throttled(limit.sharedBy(), delayMs);
+        }
+        return delayMs;
     }
 
     private <Q extends ApiMessage, S extends ApiMessage> ApiHandler<Q, S> metered(ApiHandler<Q, S> handler) {

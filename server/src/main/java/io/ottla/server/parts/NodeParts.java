@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
 import io.ottla.keys.Identity;
+import io.ottla.limits.ByteMeters;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.Part;
@@ -56,6 +57,7 @@ public final class NodeParts {
     private final PortSecurity security;
     private final NodeResources resources;
     private final Path dataDirectory;
+    private final ByteMeters meters;
     private final List<MultiCollector> exported = new CopyOnWriteArrayList<>();
     private final EndpointTimings timings = new EndpointTimings();
     private final Map<String, ClusterClients> clientsByPart = new ConcurrentHashMap<>();
@@ -70,7 +72,9 @@ public final class NodeParts {
             Optional<Tls> tls,
             PortSecurity security,
             NodeResources resources,
-            Path dataDirectory) {
+            Path dataDirectory,
+            ByteMeters meters) {
+        this.meters = meters;
         this.dataDirectory = dataDirectory;
         this.system = system;
         this.broker = broker;
@@ -192,6 +196,11 @@ public final class NodeParts {
             return (clients.actsForUsers() || UserConnection.isSecured(settings))
                     ? UserConnection.of(settings, advertised, withPassword, NodeParts.this::authoritiesOf)
                     : clients.connection();
+        }
+
+        @Override
+        public ByteMeters meters() {
+            return meters;
         }
 
         @Override

@@ -3,7 +3,9 @@ package io.ottla.http.rest.format;
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BinaryNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.ottla.web.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -47,7 +49,7 @@ public enum DataFormat {
 
         @Override
         public Optional<JsonNode> read(byte[] bytes) {
-            return Json.parse(bytes);
+            return Json.compact(bytes).map(text -> new POJONode(new RawValue(text)));
         }
     },
 
@@ -101,7 +103,7 @@ public enum DataFormat {
         }
     }
 
-    /** The data in these bytes; empty if they are not of this format. */
+    /** The data in these bytes, only to be written; empty if they are not of this format. */
     public abstract Optional<JsonNode> read(byte[] bytes);
 
     abstract byte[] bytesOf(JsonNode data) throws IOException;

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.node.BinaryNode;
 import io.ottla.http.rest.format.ChosenFormats.Chosen;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.web.Json;
@@ -179,6 +180,14 @@ public final class RecordOutput {
             Function<ConsumerRecord<byte[], byte[]>, Written> part,
             ConsumerRecord<byte[], byte[]> record)
             throws IOException {
+        if (record instanceof OversizedRecord oversized) {
+            json.writeStartObject();
+            json.writeNumberField("error_code", SchemaFormats.TOO_LARGE);
+            json.writeStringField("message", oversized.reason());
+            json.writeNumberField("size", oversized.bytes());
+            json.writeEndObject();
+            return;
+        }
         if (bytes == null) {
             json.writeNull();
             return;

@@ -1,5 +1,6 @@
 package io.ottla.http.rest.format;
 
+import io.ottla.limits.RecordLimit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
@@ -18,7 +19,9 @@ public final class RecordSize {
     public static long total(ConsumerRecord<?, ?> record) {
         long bytes = OVERHEAD_BYTES + payload(record);
         for (Header header : record.headers()) {
-            bytes += header.key().length() + (header.value() == null ? 0 : header.value().length);
+            bytes += RecordLimit.HEADER_BYTES
+                    + header.key().length()
+                    + (header.value() == null ? 0 : header.value().length);
         }
         return bytes;
     }

@@ -5,6 +5,9 @@ import io.ottla.http.rest.member.state.GivenOut;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.StreamWindow;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.ReadMemory;
+import io.ottla.limits.RecordLimit;
+import io.ottla.web.Caller;
 import io.ottla.web.Delivery;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
@@ -32,9 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberConsumer implements GroupClient {
     private static final Logger log = LoggerFactory.getLogger(MemberConsumer.class);
-    private static final long MAX_RESPONSE_BYTES = 16 << 20;
-    /** A response exists as records, as a JSON tree and as text. */
-    private static final int COPIES_PER_RESPONSE = 4;
+    private static final long MAX_RESPONSE_BYTES = RecordLimit.inBatchOf(0) / 4;
     /** How often a waiting read checks for its client, for memory and for new partitions. */
     private static final long POLL_NANOS = Duration.ofMillis(200).toNanos();
 
@@ -60,10 +61,10 @@ public final class MemberConsumer implements GroupClient {
     /** Whether the client's last records came from a former owner. */
     private boolean takenOver;
 
-    MemberConsumer(RestSettings settings, MemberDescriptor descriptor, ReadMemory memory) {
-        this.memory = memory;
+    MemberConsumer(RestSettings settings, MemberDescriptor descriptor) {
+        this.memory = settings.readMemory();
         this.ignoreResets = settings.ignoreResets();
-        this.fetcher = new MemberFetcher(settings, descriptor, memory, this::revoked);
+        this.fetcher = new MemberFetcher(settings, descriptor, this::revoked);
         this.starts = new StartOffsets(fetcher);
         this.takenOver = descriptor.epoch() > 1;
     }
@@ -102,7 +103,8 @@ public final class MemberConsumer implements GroupClient {
         settle();
         autoCommit();
         last = receipt;
-        ReadMemory.Account response = memory.account();
+        ReadMemory.Account response =
+                memory.account(Caller.principal(descriptor().creator()));
         try {
             return take(receipt, response, wait, maxRecords, maxBytes);
         } finally {
@@ -143,7 +145,7 @@ public final class MemberConsumer implements GroupClient {
             return Optional.empty();
         }
         autoCommit();
-        ReadMemory.Account step = memory.account();
+        ReadMemory.Account step = memory.account(Caller.principal(descriptor().creator()));
         try {
             var records = take(receipt, step, wait, (int) Math.min(maxRecords, streamLeft), maxBytes);
             skipReceived(records);
@@ -260,7 +262,7 @@ public final class MemberConsumer implements GroupClient {
                     takenOver = false;
                     payload += Math.max(1, RecordSize.payload(record));
                     total += RecordSize.total(record);
-                    response.set(COPIES_PER_RESPONSE * total);
+                    response.set(ReadMemory.COPIES * total);
                 } else if (leftNanos == 0 || receipt.local().isClientGone()) {
                     break;
                 }

@@ -1,29 +1,37 @@
 package io.ottla.http.rest.member;
 
+import io.ottla.clients.read.FetchingReader;
+import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.ReadMemory;
+import io.ottla.web.Caller;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.common.Metric;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
 import org.jspecify.annotations.Nullable;
 
-/** The Kafka consumer of a member, created at first use, and the records that it has fetched ahead. Used by one thread. */
+/**
+ * The clients of a member, created at first use, and the records that it has fetched ahead. A Kafka consumer is in the group, commits,
+ * and says where a partition begins. Its partitions stay paused, and a {@link RecordReader} fetches them. Used by one thread.
+ */
 final class MemberFetcher implements ConsumerRebalanceListener {
     /** For each broker. A larger record batch is still fetched whole. */
     static final int FETCH_MAX_BYTES = 1 << 20;
@@ -31,23 +39,18 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private static final long POLL_RESERVE_BYTES = 4L * FETCH_MAX_BYTES;
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration REJOIN_POLL = Duration.ofMillis(50);
-    private static final int REJOIN_POLLS = 100;
-    private static final long WORTH_RELEASING_BYTES = 128 << 10;
+    private static final Duration POSITION_POLL = Duration.ofMillis(10);
+    private static final int MAX_WAIT_MS = 500;
 
     private final RestSettings settings;
-    private final ReadMemory memory;
     private final ReadMemory.Account held;
     private final Revocation revocation;
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
-    /** Where a reopened consumer continues. */
-    private final Map<TopicPartition, Long> resumeAt = new HashMap<>();
 
     private MemberDescriptor descriptor;
     private @Nullable Consumer<byte[], byte[]> consumer;
-    private Optional<Metric> incoming = Optional.empty();
-    private long incomingBytes;
-    private long largestFetchBytes;
+    private @Nullable RecordReader reader;
+    private @Nullable MatchingTopics matching;
     private boolean mayHaveBacklog = true;
 
     /** Called when the member loses its position in partitions. */
@@ -55,11 +58,10 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         void revoked(Collection<TopicPartition> partitions);
     }
 
-    MemberFetcher(RestSettings settings, MemberDescriptor descriptor, ReadMemory memory, Revocation revocation) {
+    MemberFetcher(RestSettings settings, MemberDescriptor descriptor, Revocation revocation) {
         this.settings = settings;
         this.descriptor = descriptor;
-        this.memory = memory;
-        this.held = memory.account();
+        this.held = settings.readMemory().account(Caller.principal(descriptor.creator()));
         this.revocation = revocation;
     }
 
@@ -71,7 +73,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     void want(MemberDescriptor next) {
         descriptor = next;
         if (consumer != null) {
-            seek(firstBuffered());
+            seek(positionsRead());
             subscribe(consumer());
         }
     }
@@ -97,29 +99,48 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     /** Whether there are records that were not given out yet, as far as the last fetch showed. */
     boolean hasBacklog() {
         return !buffer.isEmpty()
-                || consumer().assignment().stream()
-                        .anyMatch(partition -> consumer().currentLag(partition).orElse(0) > 0);
+                || reader().partitions().stream()
+                        .anyMatch(partition -> reader().lag(partition).orElse(0) > 0);
     }
 
     /** The next offset to give out, for the assigned partitions whose position is known without waiting. */
     Map<TopicPartition, Long> knownPositions() {
-        Map<TopicPartition, Long> positions = firstBuffered();
         if (consumer != null) {
-            for (TopicPartition partition : consumer().assignment()) {
-                try {
-                    positions.putIfAbsent(partition, consumer().position(partition, Duration.ZERO));
-                } catch (TimeoutException notYet) {
-                    // A later poll finds the position.
-                }
-            }
+            var unused = followAssignment();
+        }
+        return positionsRead();
+    }
+
+    private Map<TopicPartition, Long> positionsRead() {
+        Map<TopicPartition, Long> positions = new HashMap<>();
+        buffer.forEach(record -> positions.putIfAbsent(partition(record), record.offset()));
+        if (reader != null) {
+            reader().partitions().forEach(partition -> positions.putIfAbsent(partition, reader().position(partition)));
         }
         return positions;
+    }
+
+    /** Has the reader read what the consumer is assigned. False if the consumer does not know all positions yet. */
+    private boolean followAssignment() {
+        Set<TopicPartition> assigned = consumer().assignment();
+        Set<TopicPartition> read = reader().partitions();
+        drop(read.stream().filter(partition -> !assigned.contains(partition)).toList());
+        boolean complete = !assigned.isEmpty();
+        for (TopicPartition partition : assigned) {
+            try {
+                if (!read.contains(partition)) {
+                    reader().seek(partition, consumer().position(partition, Duration.ZERO), Long.MAX_VALUE);
+                }
+            } catch (TimeoutException notYet) {
+                complete = false;
+            }
+        }
+        return complete;
     }
 
     /** Continues at these offsets, in those partitions that are still assigned. */
     void seek(Map<TopicPartition, Long> offsets) {
         offsets.forEach((partition, offset) -> {
-            resumeAt.replace(partition, offset);
             if (consumer().assignment().contains(partition)) {
                 consumer().seek(partition, offset.longValue());
             }
@@ -127,7 +148,11 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         drop(offsets.keySet());
     }
 
+    /** These partitions go on where the consumer stands. */
     void drop(Collection<TopicPartition> partitions) {
+        if (reader != null) {
+            reader.remove(partitions);
+        }
         buffer.removeIf(record -> partitions.contains(partition(record)));
     }
 
@@ -136,23 +161,9 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         if (consumer != null
                 && !(descriptor.interest() instanceof Interest.None)
                 && poll(Duration.ZERO, false)
-                && memory.isExhausted()
-                && held.bytes() > WORTH_RELEASING_BYTES) {
-            reopen();
-        }
-    }
-
-    /** A Kafka consumer cannot be told to drop its fetches. A new one joins as the same static member. */
-    private void reopen() {
-        Map<TopicPartition, Long> positions = new HashMap<>();
-        consumer()
-                .assignment()
-                .forEach(partition -> positions.put(partition, consumer().position(partition, CLOSE_TIMEOUT)));
-        positions.putAll(firstBuffered());
-        resumeAt.putAll(positions);
-        close(false);
-        for (int i = 0; i < REJOIN_POLLS && !resumeAt.isEmpty(); i++) {
-            poll(REJOIN_POLL, false);
+                && settings.readMemory().isExhaustedFor(Caller.principal(descriptor.creator()))) {
+            seek(positionsRead());
+            account();
         }
     }
 
@@ -161,8 +172,10 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         consumer = null;
         buffer.clear();
         held.set(0);
-        incomingBytes = 0;
-        largestFetchBytes = 0;
+        if (reader != null) {
+            reader.close();
+            reader = null;
+        }
         if (open != null) {
             open.close(CloseOptions.timeout(CLOSE_TIMEOUT)
                     .withGroupMembershipOperation(
@@ -180,16 +193,10 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         }
     }
 
-    /** New partitions stay paused until a read has memory for them. */
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         mayHaveBacklog = true;
         consumer().pause(partitions);
-        seek(Map.copyOf(resumeAt));
-        revocation.revoked(resumeAt.keySet().stream()
-                .filter(partition -> !partitions.contains(partition))
-                .toList());
-        resumeAt.clear();
     }
 
     /**
@@ -198,18 +205,9 @@ final class MemberFetcher implements ConsumerRebalanceListener {
      */
     private boolean poll(Duration wait, boolean fetch) {
         try {
-            Consumer<byte[], byte[]> open = consumer();
+            pollGroup(Duration.ZERO);
             if (fetch) {
-                open.resume(open.paused());
-            } else {
-                open.pause(open.assignment());
-            }
-            open.poll(wait).forEach(buffer::add);
-            if (fetch && !wait.isZero()) {
-                mayHaveBacklog = !buffer.isEmpty() || !open.paused().isEmpty();
-            }
-            if (fetch && buffer.isEmpty()) {
-                largestFetchBytes = 0;
+                fetch(wait);
             }
             return true;
         } catch (UnreleasedInstanceIdException notYet) {
@@ -220,22 +218,59 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         }
     }
 
-    /** The consumer holds the fetch that it is reading from, and has requested the next one. */
+    private void pollGroup(Duration wait) {
+        Consumer<byte[], byte[]> open = consumer();
+        if (matching != null) {
+            matching.news(open).ifPresent(topics -> open.subscribe(topics, this));
+        }
+        open.pause(open.assignment());
+        ConsumerRecords<byte[], byte[]> early = open.poll(wait);
+        // A new partition may be fetched before it is paused.
+        early.partitions()
+                .forEach(partition ->
+                        open.seek(partition, early.records(partition).get(0).offset()));
+    }
+
+    private void fetch(Duration wait) {
+        if (matching != null) {
+            matching.requireMatched();
+        }
+        long deadline = System.nanoTime() + wait.toNanos();
+        while (!followAssignment() && System.nanoTime() - deadline < 0) {
+            pollGroup(POSITION_POLL);
+            if (!reader().partitions().isEmpty()) {
+                break;
+            }
+        }
+        Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+        buffer.addAll(reader().poll(left, bytes -> held.tryHold(ReadMemory.COPIES * bytes)));
+        if (!wait.isZero()) {
+            mayHaveBacklog = hasBacklog();
+        }
+    }
+
     private void account() {
-        long total = consumer == null
-                ? 0
-                : incoming.map(metric -> ((Number) metric.metricValue()).longValue())
-                        .orElse(0L);
-        largestFetchBytes = Math.max(largestFetchBytes, total - incomingBytes);
-        incomingBytes = total;
-        held.set(2 * largestFetchBytes
+        held.set((reader == null ? 0 : reader.heldBytes())
                 + buffer.stream().mapToLong(RecordSize::total).sum());
     }
 
-    private Map<TopicPartition, Long> firstBuffered() {
-        Map<TopicPartition, Long> first = new HashMap<>();
-        buffer.forEach(record -> first.putIfAbsent(partition(record), record.offset()));
-        return first;
+    private RecordReader reader() {
+        if (reader == null) {
+            Map<String, String> given = descriptor.settings().consumer();
+            reader = new FetchingReader(
+                    settings.clients()
+                            .as(descriptor.creator())
+                            .connections(descriptor.id().name()),
+                    new RecordReader.Options(
+                            IsolationLevel.valueOf(given.getOrDefault("isolation.level", "read_uncommitted")
+                                    .toUpperCase(Locale.ROOT)),
+                            RecordReader.Reset.valueOf(given.getOrDefault("auto.offset.reset", "latest")
+                                    .toUpperCase(Locale.ROOT)),
+                            FETCH_MAX_BYTES,
+                            FETCH_MAX_BYTES,
+                            MAX_WAIT_MS));
+        }
+        return reader;
     }
 
     Consumer<byte[], byte[]> consumer() {
@@ -245,11 +280,6 @@ final class MemberFetcher implements ConsumerRebalanceListener {
                     .as(descriptor.creator())
                     .consumer(descriptor.id().name(), config());
             consumer = open;
-            incoming = open.metrics().values().stream()
-                    .filter(metric -> metric.metricName().name().equals("incoming-byte-total")
-                            && metric.metricName().group().equals("consumer-metrics"))
-                    .<Metric>map(metric -> metric)
-                    .findAny();
             subscribe(open);
         }
         return open;
@@ -257,10 +287,12 @@ final class MemberFetcher implements ConsumerRebalanceListener {
 
     private void subscribe(Consumer<byte[], byte[]> open) {
         Interest interest = descriptor.interest();
+        matching = null;
         if (interest instanceof Interest.Topics wanted) {
             open.subscribe(wanted.topics(), this);
         } else if (interest instanceof Interest.Matching wanted) {
-            open.subscribe(Pattern.compile(wanted.pattern()), this);
+            matching = new MatchingTopics(wanted.pattern());
+            open.subscribe(matching.news(open).orElse(MatchingTopics.NONE), this);
         } else if (interest instanceof Interest.Partitions wanted) {
             open.assign(wanted.partitions());
             onPartitionsAssigned(wanted.partitions());
@@ -275,7 +307,6 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         config.put("group.id", descriptor.id().group());
         // Static membership: a node that takes the member over causes no rebalance.
         config.put("group.instance.id", "ottla-rest-" + descriptor.id().name());
-        config.put("fetch.max.bytes", FETCH_MAX_BYTES);
         int maxPollMs = (int) settings.instanceTimeout().multipliedBy(2).toMillis();
         config.put("max.poll.interval.ms", maxPollMs);
         // A rebalance may keep the connection to the coordinator silent for that long.

@@ -113,11 +113,6 @@ public final class MemberService implements AutoCloseable {
         });
     }
 
-    /** The heap for fetched records, which queues share with the members. */
-    public ReadMemory memory() {
-        return members.memory();
-    }
-
     /** The endpoint that the other nodes call. */
     public Endpoint peerEndpoint() {
         return receipts.endpoint();

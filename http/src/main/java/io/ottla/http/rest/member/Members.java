@@ -6,6 +6,9 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Shares;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +31,6 @@ final class Members implements AutoCloseable {
     private final ActorSystem<?> system;
     private final Consumer<MemberId> unused;
     private final Map<MemberId, Running> running = new HashMap<>();
-    private final ReadMemory memory;
     private long started;
 
     private record Running(long number, MemberDescriptor startedAs, ActorRef<Member.Command> actor, Semaphore calls) {}
@@ -41,12 +43,7 @@ final class Members implements AutoCloseable {
     Members(RestSettings settings, ActorSystem<?> system, Consumer<MemberId> unused) {
         this.settings = settings;
         this.system = system;
-        this.memory = new ReadMemory(settings.readMemoryBytes());
         this.unused = unused;
-    }
-
-    ReadMemory memory() {
-        return memory;
     }
 
     /** The descriptor with which the member was started, if it runs here. */
@@ -54,12 +51,18 @@ final class Members implements AutoCloseable {
         return Optional.ofNullable(find(id)).map(Running::startedAs);
     }
 
-    /** Refuses to speak for one more member when there are as many as there may be. */
-    synchronized void requireRoom() {
-        if (running.size() >= settings.maxInstances()) {
+    /** Refuses to speak for one more member of a user that has its share. */
+    synchronized void requireRoom(String creator) {
+        Shares shares = new Shares(settings.maxInstances());
+        running.values()
+                .forEach(
+                        member -> shares.add(Caller.principal(member.startedAs().creator()), 1));
+        if (!shares.hasRoom(Caller.principal(creator), 1)) {
+            LimitRefusals.REST_MEMBERS.add();
             throw HttpError.coded(
                     MemberErrors.TOO_MANY,
-                    "There are " + running.size() + " consumer instances already; delete some that are unused");
+                    "There are " + running.size()
+                            + " consumer instances already, and you have your share of ottla.rest.consumer.max.instances; delete some that are unused");
         }
     }
 
@@ -67,7 +70,7 @@ final class Members implements AutoCloseable {
     synchronized void start(MemberDescriptor descriptor) {
         MemberId id = descriptor.id();
         if (!running.containsKey(id)) {
-            requireRoom();
+            requireRoom(descriptor.creator());
             long number = started++;
             ActorRef<Member.Command> member = system.systemActorOf(
                     Member.create(client(descriptor), settings.instanceTimeout(), why -> ended(id, number, why)),
@@ -128,8 +131,8 @@ final class Members implements AutoCloseable {
 
     private GroupClient client(MemberDescriptor descriptor) {
         return descriptor.settings().isShare()
-                ? new ShareMember(settings, descriptor, memory)
-                : new MemberConsumer(settings, descriptor, memory);
+                ? new ShareMember(settings, descriptor)
+                : new MemberConsumer(settings, descriptor);
     }
 
     private synchronized @Nullable Running find(MemberId id) {

@@ -55,7 +55,7 @@ final class Ownership implements AutoCloseable {
     }
 
     CompletionStage<MemberDescriptor> create(MemberId id, MemberSettings settings, Interest interest, String creator) {
-        members.requireRoom();
+        members.requireRoom(creator);
         startRenewal();
         MemberDescriptor wanted = new MemberDescriptor(id, ownId, 1, settings, interest, creator);
         return directory
@@ -82,7 +82,7 @@ final class Ownership implements AutoCloseable {
 
     /** Claims the next epoch, unless the member has moved or was deleted. Of two claims, the first in the topic wins. */
     CompletionStage<?> takeOver(MemberDescriptor known) {
-        members.requireRoom();
+        members.requireRoom(known.creator());
         return directory
                 .find(known.id())
                 .thenCompose(found -> found.filter(now -> now.epoch() == known.epoch())

@@ -4,6 +4,8 @@ import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.ReadMemory;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,8 +50,8 @@ public final class ShareMember implements GroupClient {
     private long expiredAcquisition;
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-    ShareMember(RestSettings settings, MemberDescriptor descriptor, ReadMemory memory) {
-        this.memory = memory.account();
+    ShareMember(RestSettings settings, MemberDescriptor descriptor) {
+        this.memory = settings.readMemory().account(Caller.principal(descriptor.creator()));
         this.settings = settings;
         this.descriptor = descriptor;
     }

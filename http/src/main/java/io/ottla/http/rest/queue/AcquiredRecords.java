@@ -1,7 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
-import io.ottla.limits.RecordLimit;
+import io.ottla.limits.BatchRecords;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -10,16 +10,11 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.header.Header;
-import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ShareFetchResponseData;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ShareFetchResponse;
-import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +28,7 @@ final class AcquiredRecords implements AutoCloseable {
     private final List<ShareFetchResponseData.AcquiredRecords> ranges;
     private final Consumer<AcknowledgementBatch> acknowledgements;
     private Iterator<? extends RecordBatch> batches;
-    private @Nullable RecordBatch batch;
-    private CloseableIterator<Record> inBatch = CloseableIterator.wrap(Collections.emptyIterator());
+    private @Nullable BatchRecords inBatch;
     private int range;
     private long nextOffset;
 
@@ -54,8 +48,8 @@ final class AcquiredRecords implements AutoCloseable {
     }
 
     /**
-     * The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged or a record is too large. The next
-     * call then goes on after that batch.
+     * The next record, or null after the last. Throws a {@link KafkaException} if a batch is damaged, and the next
+     * call then goes on after that batch. An {@link io.ottla.limits.OversizedRecord} stands for a record that is too large.
      */
     @Nullable
     ConsumerRecord<byte[], byte[]> next() {
@@ -70,13 +64,13 @@ final class AcquiredRecords implements AutoCloseable {
 
     private @Nullable ConsumerRecord<byte[], byte[]> read() {
         while (!ranges.isEmpty() && nextOffset <= ranges.get(ranges.size() - 1).lastOffset()) {
-            if (batch != null && inBatch.hasNext()) {
-                Record record = inBatch.next();
-                passGaps(record.offset());
+            BatchRecords records = inBatch;
+            if (records != null && records.next()) {
+                passGaps(records.offset());
                 if (range < ranges.size()
-                        && record.offset() >= ranges.get(range).firstOffset()) {
-                    nextOffset = record.offset() + 1;
-                    return copy(batch, record, ranges.get(range).deliveryCount());
+                        && records.offset() >= ranges.get(range).firstOffset()) {
+                    nextOffset = records.offset() + 1;
+                    return records.read(Optional.of(ranges.get(range).deliveryCount()));
                 }
             } else if (hasBatch()) {
                 open(batches.next());
@@ -108,10 +102,9 @@ final class AcquiredRecords implements AutoCloseable {
 
     private void open(RecordBatch next) {
         close();
-        batch = next;
         next.ensureValid();
-        if (next instanceof DefaultRecordBatch records && !next.isControlBatch()) {
-            inBatch = records.streamingIterator(BufferSupplier.NO_CACHING, RecordLimit.inBatchOf(next.sizeInBytes()));
+        if (!next.isControlBatch()) {
+            inBatch = new BatchRecords(new TopicPartition(topic, partition), next, BufferSupplier.NO_CACHING);
         }
     }
 
@@ -138,33 +131,9 @@ final class AcquiredRecords implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseableIterator<Record> open = inBatch;
-        inBatch = CloseableIterator.wrap(Collections.emptyIterator());
-        open.close();
-    }
-
-    private ConsumerRecord<byte[], byte[]> copy(RecordBatch batch, Record record, short deliveryCount) {
-        return new ConsumerRecord<>(
-                topic,
-                partition,
-                record.offset(),
-                record.timestamp(),
-                batch.timestampType(),
-                record.keySize(),
-                record.valueSize(),
-                Utils.toNullableArray(record.key()),
-                Utils.toNullableArray(record.value()),
-                copy(record.headers()),
-                Optional.empty(),
-                Optional.of(deliveryCount));
-    }
-
-    /** A header would otherwise keep the whole answer in memory. */
-    private static RecordHeaders copy(Header[] headers) {
-        RecordHeaders copies = new RecordHeaders();
-        for (Header header : headers) {
-            copies.add(header.key(), header.value());
+        if (inBatch != null) {
+            inBatch.close();
+            inBatch = null;
         }
-        return copies;
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
+import io.ottla.limits.OversizedRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -80,18 +81,26 @@ final class FetchedRecords implements AutoCloseable {
     private @Nullable ConsumerRecord<byte[], byte[]> read(AcquiredRecords records) {
         while (true) {
             try {
-                return records.next();
+                ConsumerRecord<byte[], byte[]> record = records.next();
+                if (!(record instanceof OversizedRecord oversized)) {
+                    return record;
+                }
+                passOver(records, "offset " + record.offset() + ": " + oversized.reason());
             } catch (KafkaException unreadable) {
-                // The batch's locks expire, and at the delivery limit its records count as failed.
-                log.warn(
-                        "share group {} cannot read a batch of {}-{}: {}",
-                        member.queue().group(),
-                        member.queue().topic(),
-                        records.partition,
-                        unreadable.getMessage());
-                failures.add("partition " + records.partition + ": " + unreadable.getMessage());
+                passOver(records, String.valueOf(unreadable.getMessage()));
             }
         }
+    }
+
+    /** The locks of what is passed over expire, and at the delivery limit its records count as failed. */
+    private void passOver(AcquiredRecords records, String why) {
+        log.warn(
+                "share group {} cannot read a batch of {}-{}: {}",
+                member.queue().group(),
+                member.queue().topic(),
+                records.partition,
+                why);
+        failures.add("partition " + records.partition + ": " + why);
     }
 
     /** Gives back what is left. That costs no record a delivery. */

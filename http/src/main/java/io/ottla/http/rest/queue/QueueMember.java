@@ -1,10 +1,10 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnections;
-import io.ottla.http.rest.member.ReadMemory;
 import io.ottla.http.rest.queue.state.Leases;
 import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,6 @@ final class QueueMember implements Runnable {
     final long id;
 
     private final RestSettings settings;
-    private final ReadMemory memory;
     private final Consumer<QueueMember> whenEnded;
     private final WaitingRequests leaseRequests = new WaitingRequests();
     private final Leases<MemberContext.Holder> leases = new Leases<>(
@@ -49,11 +48,10 @@ final class QueueMember implements Runnable {
     /** Set by an error that lasts, until the next lease request comes. */
     private @Nullable HttpError refusal;
 
-    QueueMember(QueueId queue, long id, RestSettings settings, ReadMemory memory, Consumer<QueueMember> whenEnded) {
+    QueueMember(QueueId queue, long id, RestSettings settings, Consumer<QueueMember> whenEnded) {
         this.queue = queue;
         this.id = id;
         this.settings = settings;
-        this.memory = memory;
         this.whenEnded = whenEnded;
     }
 
@@ -191,14 +189,14 @@ final class QueueMember implements Runnable {
         }
         if (topic.exists() && membership.isAssigned()) {
             leaseRequests.joined();
-            if (!memory.isExhausted()) {
+            if (lackOfMemory().isEmpty()) {
                 fetches.fetch(nowMs);
             }
         }
     }
 
     private Optional<String> lackOfMemory() {
-        return memory.isExhausted()
+        return settings.readMemory().isExhaustedFor(Caller.principal(queue.principal()))
                 ? Optional.of("unsent responses fill ottla.rest.consumer.heap.percent")
                 : Optional.empty();
     }

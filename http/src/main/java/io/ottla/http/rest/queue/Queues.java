@@ -1,8 +1,10 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.format.LeasedRecord;
-import io.ottla.http.rest.member.ReadMemory;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Shares;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -18,16 +20,16 @@ public final class Queues implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private final RestSettings settings;
-    private final ReadMemory memory;
+    private final Shares shares;
     private final SecureRandom random = new SecureRandom();
     private final Map<QueueId, QueueMember> byQueue = new HashMap<>();
     private final Map<Long, QueueMember> byId = new HashMap<>();
     private boolean closed;
 
-    /** Queues whose unsent records count towards this memory. */
-    public Queues(RestSettings settings, ReadMemory memory) {
+    /** No members yet. */
+    public Queues(RestSettings settings) {
         this.settings = settings;
-        this.memory = memory;
+        this.shares = new Shares(settings.maxInstances());
     }
 
     /**
@@ -37,7 +39,8 @@ public final class Queues implements AutoCloseable {
      * @param hasLeft whether its client has closed the connection; must not block
      */
     public Worker worker(QueueId queue, int maxLeases, BooleanSupplier hasLeft) {
-        return new Worker(queue, maxLeases, hasLeft, memory.account());
+        return new Worker(
+                queue, maxLeases, hasLeft, settings.readMemory().account(Caller.principal(queue.principal())));
     }
 
     /** Completes when the node has joined the worker's group, and fails as {@link #lease} does. */
@@ -65,15 +68,15 @@ public final class Queues implements AutoCloseable {
     private void start(LeaseRequest first) {
         if (closed) {
             first.result.completeExceptionally(QueueErrors.stopping());
-        } else if (byId.size() >= settings.maxInstances()) {
+        } else if (!shares.tryTake(Caller.principal(first.worker.queue.principal()))) {
+            LimitRefusals.REST_MEMBERS.add();
             first.result.completeExceptionally(
                     HttpError.coded(
                             QueueErrors.TOO_MANY,
                             "This node serves " + byId.size()
-                                    + " combinations of user, share group and topic, which is ottla.rest.consumer.max.instances; retry, or use another node"));
+                                    + " combinations of user, share group and topic, and you have your share of ottla.rest.consumer.max.instances; retry, or use another node"));
         } else {
-            QueueMember member =
-                    new QueueMember(first.worker.queue, random.nextLong() >>> 1, settings, memory, this::forget);
+            QueueMember member = new QueueMember(first.worker.queue, random.nextLong() >>> 1, settings, this::forget);
             member.lease(first);
             Thread thread = new Thread(member, "ottla-rest-queue");
             thread.setDaemon(true);
@@ -86,6 +89,7 @@ public final class Queues implements AutoCloseable {
     private synchronized void forget(QueueMember member) {
         byQueue.remove(member.queue, member);
         byId.remove(member.id);
+        shares.add(Caller.principal(member.queue.principal()), -1);
         notifyAll();
     }
 

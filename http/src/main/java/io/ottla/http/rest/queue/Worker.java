@@ -1,6 +1,6 @@
 package io.ottla.http.rest.queue;
 
-import io.ottla.http.rest.member.ReadMemory;
+import io.ottla.limits.ReadMemory;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

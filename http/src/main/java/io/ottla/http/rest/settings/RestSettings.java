@@ -2,6 +2,8 @@ package io.ottla.http.rest.settings;
 
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
+import io.ottla.limits.ByteMeters;
+import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +17,8 @@ import java.util.Optional;
  * @param clientTimeout how long the cluster may take to answer what is asked of it
  * @param instanceTimeout a consumer instance that nobody asks anything for so long is given up
  * @param maxInstances consumer instances of one node; further ones are refused
- * @param readMemoryBytes the heap for the fetched records and the responses of all instances
+ * @param readMemory the heap for the records that callers read, and for their responses
+ * @param meters charge what topic streams read
  * @param ignoreResets whether a completely written response counts as delivered although its connection was reset
  * @param longestProduce a request that produces for so long is answered with 408 and ended
  * @param produceLimits how much requests of version 3 may produce
@@ -28,7 +31,8 @@ public record RestSettings(
         Duration clientTimeout,
         Duration instanceTimeout,
         int maxInstances,
-        long readMemoryBytes,
+        ReadMemory readMemory,
+        ByteMeters meters,
         boolean ignoreResets,
         Duration longestProduce,
         ProduceLimits produceLimits,

@@ -2,6 +2,8 @@ package io.ottla.http.rest.settings;
 
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
+import io.ottla.limits.ByteMeters;
+import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,7 +24,8 @@ public final class RestSettingsBuilder {
     private Duration clientTimeout = Duration.ofSeconds(30);
     private Duration instanceTimeout = Duration.ofMillis(INSTANCE_TIMEOUT_MS);
     private int maxInstances = MAX_INSTANCES;
-    private long readMemoryBytes = heapShare(HEAP_PERCENT);
+    private ReadMemory readMemory = new ReadMemory(heapShare(HEAP_PERCENT));
+    private ByteMeters meters = ByteMeters.NONE;
     private boolean ignoreResets;
     private Duration longestProduce = Duration.ofDays(1);
     private ProduceLimits produceLimits = ProduceLimits.none();
@@ -51,9 +54,15 @@ public final class RestSettingsBuilder {
         return this;
     }
 
-    /** Sets {@link RestSettings#readMemoryBytes}. */
-    public RestSettingsBuilder readMemoryBytes(long value) {
-        readMemoryBytes = value;
+    /** Sets {@link RestSettings#readMemory}. */
+    public RestSettingsBuilder readMemory(ReadMemory value) {
+        readMemory = value;
+        return this;
+    }
+
+    /** Sets {@link RestSettings#meters}. */
+    public RestSettingsBuilder meters(ByteMeters value) {
+        meters = value;
         return this;
     }
 
@@ -90,7 +99,8 @@ public final class RestSettingsBuilder {
                 clientTimeout,
                 instanceTimeout,
                 maxInstances,
-                readMemoryBytes,
+                readMemory,
+                meters,
                 ignoreResets,
                 longestProduce,
                 produceLimits,

@@ -1,33 +1,31 @@
 package io.ottla.http.rest.stream;
 
+import io.ottla.clients.read.RecordReader;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves feeds in turn with its own consumer. A turn ends when the feed has caught up, when its buffer stays full, or
+ * Serves feeds in turn with its own reader. A turn ends when the feed has caught up, when its buffer stays full, or
  * when its time is up and other feeds are waiting.
  */
 final class CatchUpReader implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(CatchUpReader.class);
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final Duration TURN = DeletedTopics.INTERVAL.multipliedBy(2);
+    private static final Duration TURN = Duration.ofMillis(500);
+    private static final int MAX_WAIT_MS = 100;
     private static final long PATIENCE_MILLIS = 1_000;
     private static final long PATIENCE_WHEN_CROWDED_MILLIS = 10;
 
     private final ReaderPool pool;
-    private final PollFailures failures = new PollFailures();
 
     CatchUpReader(ReaderPool pool) {
         this.pool = pool;
@@ -44,12 +42,12 @@ final class CatchUpReader implements Runnable {
     public void run() {
         Feed feed = null;
         try {
-            // Takes a feed first: each failure ends one stream, also a failure to create the consumer.
+            // Takes a feed first: each failure ends one stream, also a failure to create the reader.
             feed = pool.next();
             if (feed != null) {
-                try (Consumer<byte[], byte[]> consumer = pool.consumer("catch-up")) {
+                try (RecordReader reader = pool.reader("catch-up", MAX_WAIT_MS)) {
                     for (; feed != null; feed = pool.next()) {
-                        then(feed, serve(consumer, feed));
+                        then(feed, serve(reader, feed));
                     }
                 }
             }
@@ -78,30 +76,31 @@ final class CatchUpReader implements Runnable {
         }
     }
 
-    private Then serve(Consumer<byte[], byte[]> consumer, Feed feed) throws InterruptedException {
+    private Then serve(RecordReader reader, Feed feed) throws InterruptedException {
         if (feed.isClosed()) {
             return Then.NOWHERE;
         }
-        consumer.assign(feed.cursors().keySet());
-        feed.cursors().values().forEach(cursor -> consumer.seek(cursor.partition(), cursor.next()));
+        reader.remove(reader.partitions().stream()
+                .filter(partition -> !feed.cursors().containsKey(partition))
+                .toList());
+        feed.cursors().values().forEach(cursor -> reader.seek(cursor.partition(), cursor.next(), cursor.end()));
+        reader.onMove((partition, offset) -> cursor(feed, partition).moveTo(offset));
         long turnEnds = System.nanoTime() + TURN.toNanos();
-        DeletedTopics deleted = new DeletedTopics(consumer);
         while (!pool.isClosed() && !feed.isClosed()) {
             if (feed.isDone()) {
-                feed.finish();
-                return Then.NOWHERE;
-            }
-            if (!deliver(feed, poll(consumer, feed))) {
-                return feed.park() ? Then.NOWHERE : Then.AGAIN;
-            }
-            feed.cursors().values().forEach(cursor -> cursor.advanceTo(consumer.position(cursor.partition())));
-            if (hasReadEverything(consumer, feed)) {
-                return feed.isDone() ? finished(feed) : Then.TAIL;
-            }
-            if (!deleted.among(feed.cursors().keySet()).isEmpty()) {
                 return finished(feed);
             }
-            if (pool.isCrowded() && System.nanoTime() > turnEnds) {
+            if (!deliver(feed, reader.poll(POLL, feed::reserve))) {
+                return feed.park() ? Then.NOWHERE : Then.AGAIN;
+            }
+            feed.cursors().values().forEach(cursor -> cursor.advanceTo(reader.position(cursor.partition())));
+            if (hasReadEverything(reader, feed)) {
+                return feed.isDone() ? finished(feed) : Then.TAIL;
+            }
+            if (feed.cursors().keySet().stream().anyMatch(partition -> reader.isMissing(partition.topic()))) {
+                return finished(feed);
+            }
+            if (System.nanoTime() > turnEnds && pool.isCrowded()) {
                 return Then.AGAIN;
             }
         }
@@ -113,21 +112,8 @@ final class CatchUpReader implements Runnable {
         return Then.NOWHERE;
     }
 
-    private ConsumerRecords<byte[], byte[]> poll(Consumer<byte[], byte[]> consumer, Feed feed) {
-        try {
-            return consumer.poll(POLL);
-        } catch (OffsetOutOfRangeException gone) {
-            OutOfRange.goOn(consumer, gone)
-                    .forEach((partition, offset) -> cursor(feed, partition).moveTo(offset));
-        } catch (RetriableException e) {
-            // Any other failure would repeat for ever behind keep-alives, so it ends the stream.
-            failures.pauseAfter(e, feed.cursors().keySet());
-        }
-        return ConsumerRecords.empty();
-    }
-
     /** False if the feed stays full; its cursors tell then what it got. */
-    private boolean deliver(Feed feed, ConsumerRecords<byte[], byte[]> records) throws InterruptedException {
+    private boolean deliver(Feed feed, List<ConsumerRecord<byte[], byte[]>> records) throws InterruptedException {
         Map<TopicPartition, Cursor> cursors = feed.cursors();
         for (ConsumerRecord<byte[], byte[]> record : records) {
             Cursor cursor = cursors.get(new TopicPartition(record.topic(), record.partition()));
@@ -144,9 +130,9 @@ final class CatchUpReader implements Runnable {
         return true;
     }
 
-    private static boolean hasReadEverything(Consumer<byte[], byte[]> consumer, Feed feed) {
+    private static boolean hasReadEverything(RecordReader reader, Feed feed) {
         for (Cursor cursor : feed.cursors().values()) {
-            OptionalLong lag = consumer.currentLag(cursor.partition());
+            OptionalLong lag = reader.lag(cursor.partition());
             if (!cursor.isDone() && (lag.isEmpty() || lag.getAsLong() > 0)) {
                 return false;
             }

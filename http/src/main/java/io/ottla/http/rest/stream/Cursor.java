@@ -29,6 +29,11 @@ final class Cursor {
         return next;
     }
 
+    /** The first offset that is not wanted. */
+    long end() {
+        return end;
+    }
+
     /** Whether the record is one that was not seen yet. */
     boolean wants(long offset) {
         return offset >= next && offset < end;

@@ -1,6 +1,10 @@
 package io.ottla.http.rest.stream;
 
 import io.ottla.http.rest.format.RecordSize;
+import io.ottla.limits.ByteMeters;
+import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.ReadMemory;
+import io.ottla.limits.RecordLimit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,12 +30,27 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class Feed {
+    private static final String CLIENT_ID = "ottla-rest-stream";
+    private static final long MEMORY_RETRY_MS = 50;
+
+    final String principal;
 
     private final Map<TopicPartition, Cursor> cursors = new HashMap<>();
     private final Optional<byte[]> key;
     private final ReaderPool pool;
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
+    private final ReadMemory.Account memory;
     private long bytes;
+
+    /** The bytes of the large records in the buffer, and of those that were taken and may not have been sent. */
+    private long largeBytes;
+
+    private long largeBytesTaken;
+
+    /** What the account stands for. */
+    private long counted;
+
+    private boolean lacksMemory;
     private boolean parked;
     private boolean finished;
     private boolean closed;
@@ -43,8 +62,10 @@ final class Feed {
      *
      * @param key only records with this key, if given
      */
-    Feed(ReaderPool pool, Collection<Cursor> cursors, Optional<byte[]> key) {
+    Feed(ReaderPool pool, String principal, Collection<Cursor> cursors, Optional<byte[]> key) {
         this.pool = pool;
+        this.principal = principal;
+        this.memory = pool.settings().readMemory().account(principal);
         cursors.forEach(cursor -> this.cursors.put(cursor.partition(), cursor));
         this.key = key;
     }
@@ -59,22 +80,30 @@ final class Feed {
         return cursors.values().stream().allMatch(Cursor::isDone);
     }
 
-    /** Takes a record, or does not because it is full. */
+    /** Whether the node has memory for a large record of this size. It stays reserved until the next offer or take. */
+    synchronized boolean reserve(long recordBytes) {
+        lacksMemory = closed || !memory.tryHold(ReadMemory.COPIES * (largeBytes + recordBytes));
+        counted = lacksMemory ? counted : Math.max(counted, largeBytes + recordBytes);
+        return !lacksMemory;
+    }
+
+    /** Takes a record, or does not because it is full. A record that is too large to read may have the key, so it is taken. */
     boolean offer(ConsumerRecord<byte[], byte[]> record) {
-        if (key.isPresent() && !Arrays.equals(key.get(), record.key())) {
-            return true;
-        }
+        boolean wanted = key.isEmpty() || Arrays.equals(key.get(), record.key()) || record instanceof OversizedRecord;
+        long size = RecordSize.total(record);
         Runnable told;
         synchronized (this) {
-            if (closed) {
+            holdLarge();
+            if (closed || !wanted) {
                 return true;
             }
-            if (bytes >= pool.bytesEach()) {
+            if (bytes >= pool.bytesEach() || (size > RecordLimit.LARGE_BYTES && !reserve(size))) {
                 return false;
             }
+            largeBytes += size > RecordLimit.LARGE_BYTES ? size : 0;
             told = buffer.isEmpty() ? listener : null;
             buffer.add(record);
-            count(RecordSize.total(record));
+            count(size);
         }
         if (told != null) {
             told.run();
@@ -90,6 +119,11 @@ final class Feed {
 
     /** Waits for room; false if there is none after this time. */
     synchronized boolean awaitRoom(long millis) throws InterruptedException {
+        if (lacksMemory) {
+            lacksMemory = false;
+            TimeUnit.MILLISECONDS.timedWait(this, MEMORY_RETRY_MS);
+            return false;
+        }
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (!closed && bytes >= pool.bytesEach()) {
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -140,10 +174,15 @@ final class Feed {
         List<ConsumerRecord<byte[], byte[]>> taken = new ArrayList<>();
         boolean hungry;
         synchronized (this) {
+            largeBytes -= largeBytesTaken;
+            largeBytesTaken = 0;
+            holdLarge();
             long takenBytes = 0;
             while (!buffer.isEmpty() && takenBytes < maxBytes) {
                 ConsumerRecord<byte[], byte[]> record = buffer.remove();
-                takenBytes += RecordSize.total(record);
+                long size = RecordSize.total(record);
+                takenBytes += size;
+                largeBytesTaken += size > RecordLimit.LARGE_BYTES ? size : 0;
                 taken.add(record);
             }
             count(-takenBytes);
@@ -162,6 +201,12 @@ final class Feed {
         return taken;
     }
 
+    /** Charges these records to the principal's quota. Returns how long they must wait, in ms. */
+    long charge(List<ConsumerRecord<byte[], byte[]>> records) {
+        long size = records.stream().mapToLong(RecordSize::payload).sum();
+        return size == 0 ? 0 : pool.settings().meters().charge(ByteMeters.Direction.READ, principal, CLIENT_ID, size);
+    }
+
     /** Whether everything was taken and nothing follows. */
     synchronized boolean isExhausted() {
         return finished && buffer.isEmpty();
@@ -173,7 +218,18 @@ final class Feed {
         parked = false;
         buffer.clear();
         count(-bytes);
+        largeBytes = 0;
+        largeBytesTaken = 0;
+        holdLarge();
         notifyAll();
+    }
+
+    /** Gives back what was only reserved. Streams of small records never touch the node's account. */
+    private void holdLarge() {
+        if (counted != largeBytes) {
+            counted = largeBytes;
+            memory.set(ReadMemory.COPIES * largeBytes);
+        }
     }
 
     private void count(long more) {

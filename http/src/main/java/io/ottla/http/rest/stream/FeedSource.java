@@ -7,10 +7,12 @@ import akka.stream.stage.AbstractOutHandler;
 import akka.stream.stage.AsyncCallback;
 import akka.stream.stage.GraphStage;
 import akka.stream.stage.GraphStageLogic;
+import akka.stream.stage.TimerGraphStageLogic;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Adapts a feed to a source that emits the buffered records, a few dozen KiB at a time. */
+/** Adapts a feed to a source that emits the buffered records, a few dozen KiB at a time and no faster than the quota allows. */
 final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[], byte[]>>>> {
     private static final long CHUNK_BYTES = 64 << 10;
 
@@ -35,7 +37,16 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
 
     @Override
     public GraphStageLogic createLogic(Attributes attributes) {
-        return new GraphStageLogic(shape()) {
+        return new TimerGraphStageLogic(shape()) {
+            /** What waits for the caller's quota. */
+            private List<ConsumerRecord<byte[], byte[]>> delayed = List.of();
+
+            @Override
+            public void onTimer(Object key) {
+                push(out, delayed);
+                delayed = List.of();
+            }
+
             @Override
             public void preStart() {
                 AsyncCallback<Boolean> told = createAsyncCallback(ignored -> giveOut());
@@ -58,9 +69,13 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
             }
 
             private void giveOut() {
-                if (isAvailable(out)) {
+                if (isAvailable(out) && delayed.isEmpty()) {
                     List<ConsumerRecord<byte[], byte[]>> records = feed.take(CHUNK_BYTES);
-                    if (!records.isEmpty()) {
+                    long delayMs = feed.charge(records);
+                    if (delayMs > 0) {
+                        delayed = records;
+                        scheduleOnce("quota", Duration.ofMillis(delayMs));
+                    } else if (!records.isEmpty()) {
                         push(out, records);
                     } else if (feed.isExhausted()) {
                         feed.failure().ifPresentOrElse(this::failStage, () -> complete(out));

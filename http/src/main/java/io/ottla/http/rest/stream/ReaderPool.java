@@ -1,19 +1,19 @@
 package io.ottla.http.rest.stream;
 
+import io.ottla.clients.read.FetchingReader;
+import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.FairQueue;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The few consumers that read for all streams. Streams that have read everything wait together in one {@link TailReader}, where
- * each costs a cursor; those that are behind take turns on at most {@link #MAX_CATCH_UP} {@link CatchUpReader}s. Threads and
- * consumers are made when they are needed, and end when they are not.
+ * The few readers that read for all streams. Streams that have read everything wait together in one {@link TailReader}, where
+ * each costs a cursor; those that are behind take turns on at most {@link #MAX_CATCH_UP} {@link CatchUpReader}s, by principal.
+ * Threads and readers are made when they are needed, and end when they are not.
  *
  * <pre>
  *            .------ full ------.
@@ -29,13 +29,17 @@ public final class ReaderPool implements AutoCloseable {
     static final int MAX_CATCH_UP = 4;
     static final Duration IDLE = Duration.ofSeconds(20);
 
+    private static final int FETCH_BYTES = 8 << 20;
+    private static final int PARTITION_BYTES = 1 << 20;
+    private static final int TAIL_WAIT_MS = 500;
     private static final long BYTES_EACH = 256 << 10;
     private static final long BYTES_EACH_WHEN_CROWDED = 16 << 10;
-    private static final long CROWDED_BYTES = 48L << 20;
+    private static final long CROWDED_BYTES =
+            Math.min(48L << 20, Runtime.getRuntime().maxMemory() / 20);
 
     private final RestSettings settings;
     private final AtomicLong buffered = new AtomicLong();
-    private final LinkedBlockingQueue<Feed> waiting = new LinkedBlockingQueue<>();
+    private final FairQueue<Feed> waiting = new FairQueue<>();
     private int catchingUp;
     private int idle;
     private @Nullable TailReader tail;
@@ -47,8 +51,9 @@ public final class ReaderPool implements AutoCloseable {
     }
 
     /** Reads for a feed that has fallen behind, or has just begun. */
-    void feed(Feed feed) {
-        waiting.add(feed);
+    synchronized void feed(Feed feed) {
+        waiting.add(feed.principal, feed);
+        notifyAll();
         startCatchUp();
     }
 
@@ -56,7 +61,7 @@ public final class ReaderPool implements AutoCloseable {
     synchronized void wait(Feed feed) {
         TailReader known = tail;
         if (known == null || !known.add(feed)) {
-            TailReader fresh = new TailReader(this, consumer("tail"));
+            TailReader fresh = new TailReader(this, reader("tail", TAIL_WAIT_MS));
             fresh.add(feed);
             tail = fresh;
             if (!closed) {
@@ -67,20 +72,23 @@ public final class ReaderPool implements AutoCloseable {
 
     /** The next feed to catch up with; null if none came for so long that the reader should end, which it is then taken for. */
     @Nullable
-    Feed next() throws InterruptedException {
-        synchronized (this) {
-            idle++;
-        }
-        Feed next = closed ? null : waiting.poll(IDLE.toMillis(), TimeUnit.MILLISECONDS);
-        synchronized (this) {
-            idle--;
-            // One may have come between the two: nobody else would have been started for it.
-            Feed late = next == null && !closed ? waiting.poll() : next;
-            if (late == null) {
-                catchingUp--;
+    synchronized Feed next() throws InterruptedException {
+        long deadline = System.nanoTime() + IDLE.toNanos();
+        idle++;
+        try {
+            while (!closed && waiting.isEmpty() && System.nanoTime() - deadline < 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
             }
-            return late;
+        } finally {
+            idle--;
         }
+        Feed next = closed ? null : waiting.poll(anybody -> true);
+        if (next == null) {
+            catchingUp--;
+        } else if (!waiting.isEmpty()) {
+            startCatchUp();
+        }
+        return next;
     }
 
     /** A reader has failed. Another one replaces it while feeds are waiting. */
@@ -99,7 +107,7 @@ public final class ReaderPool implements AutoCloseable {
     }
 
     /** Whether streams wait for a reader, so that one should not be served for long. */
-    boolean isCrowded() {
+    synchronized boolean isCrowded() {
         return !waiting.isEmpty();
     }
 
@@ -116,20 +124,25 @@ public final class ReaderPool implements AutoCloseable {
         buffered.addAndGet(more);
     }
 
-    Consumer<byte[], byte[]> consumer(String role) {
-        Map<String, Object> config = new HashMap<>();
-        // Nobody decides for us where to go on when records are gone.
-        config.put("auto.offset.reset", "none");
-        // Reading on would bring a topic back that was deleted.
-        config.put("allow.auto.create.topics", false);
-        config.put("fetch.max.bytes", 8 << 20);
-        config.put("max.poll.records", 2_000);
-        return settings.clients().consumer("ottla-rest-" + role, config);
+    RestSettings settings() {
+        return settings;
+    }
+
+    RecordReader reader(String role, int maxWaitMs) {
+        return new FetchingReader(
+                settings.clients().connections("ottla-rest-" + role),
+                new RecordReader.Options(
+                        IsolationLevel.READ_UNCOMMITTED,
+                        RecordReader.Reset.EARLIEST,
+                        FETCH_BYTES,
+                        PARTITION_BYTES,
+                        maxWaitMs));
     }
 
     @Override
     public synchronized void close() {
         closed = true;
+        notifyAll();
         if (tail != null) {
             tail.wake();
         }

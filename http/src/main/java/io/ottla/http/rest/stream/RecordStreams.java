@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.http.rest.format.DataException;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.kafka.KafkaClients;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -64,7 +65,8 @@ public final class RecordStreams {
                                             starts.getOrDefault(partition, 0L),
                                             live ? Long.MAX_VALUE : bounds.end().getOrDefault(partition, 0L)))
                                     .toList();
-                            Opened all = opened(cursors, key, live && starts.equals(bounds.end()));
+                            Opened all = opened(
+                                    Caller.principal(call.caller()), cursors, key, live && starts.equals(bounds.end()));
                             return new Opened(all.positions(), all.records().map(batch -> {
                                 rights.requireStill(AclOperation.READ, resource);
                                 return batch;
@@ -72,8 +74,8 @@ public final class RecordStreams {
                         })));
     }
 
-    private Opened opened(List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {
-        Feed feed = new Feed(pool, cursors, key);
+    private Opened opened(String principal, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {
+        Feed feed = new Feed(pool, principal, cursors, key);
         Map<Integer, Long> begin = new HashMap<>();
         cursors.forEach(cursor -> begin.put(cursor.partition().partition(), cursor.next()));
         Runnable read = isAtEnd ? () -> pool.wait(feed) : () -> pool.feed(feed);

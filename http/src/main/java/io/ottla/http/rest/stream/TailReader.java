@@ -1,5 +1,6 @@
 package io.ottla.http.rest.stream;
 
+import io.ottla.clients.read.RecordReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,18 +11,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.consumer.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
-import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.WakeupException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls new records for all caught-up streams with one consumer. A stream with a slow client is removed, and returns
+ * Polls new records for all caught-up streams with one reader. A stream with a slow client is removed, and returns
  * once it has caught up. Methods are thread-safe; polling runs on the reader's own thread.
  */
 final class TailReader implements Runnable {
@@ -29,21 +26,19 @@ final class TailReader implements Runnable {
     private static final Duration POLL = Duration.ofSeconds(1);
 
     private final ReaderPool pool;
-    private final Consumer<byte[], byte[]> consumer;
+    private final RecordReader reader;
     private final LinkedBlockingDeque<Feed> arrivals = new LinkedBlockingDeque<>();
     private final Map<TopicPartition, List<Feed>> readers = new HashMap<>();
-    /** Has the keys of {@link #readers}: a partition without a position gets a seek when it is assigned. */
+    /** Has the keys of {@link #readers}: the offset behind the last record that was delivered. */
     private final Map<TopicPartition, Long> positions = new HashMap<>();
 
-    private final PollFailures failures = new PollFailures();
     private final Set<Feed> feeds = new HashSet<>();
-    private final DeletedTopics deleted;
     private boolean ended;
 
-    TailReader(ReaderPool pool, Consumer<byte[], byte[]> consumer) {
+    TailReader(ReaderPool pool, RecordReader reader) {
         this.pool = pool;
-        this.consumer = consumer;
-        this.deleted = new DeletedTopics(consumer);
+        this.reader = reader;
+        reader.onMove(this::moveTo);
     }
 
     /** Takes a feed in; false if this reader has ended. */
@@ -54,18 +49,18 @@ final class TailReader implements Runnable {
             }
             arrivals.add(feed);
         }
-        consumer.wakeup();
+        reader.wakeup();
         return true;
     }
 
     void wake() {
-        consumer.wakeup();
+        reader.wakeup();
     }
 
     @Override
     public void run() {
         long idleSince = System.nanoTime();
-        try (consumer) {
+        try (reader) {
             while (!pool.isClosed()) {
                 removeClosed();
                 admit();
@@ -77,7 +72,8 @@ final class TailReader implements Runnable {
                     awaitArrival();
                 } else {
                     idleSince = System.nanoTime();
-                    deliver(poll());
+                    // To wait for memory would hold up all streams. Each stream asks for its own.
+                    deliver(reader.poll(POLL, bytes -> true));
                     endDeleted();
                 }
             }
@@ -102,20 +98,11 @@ final class TailReader implements Runnable {
 
     /** Their clients ask again, and are told that there is no such topic. */
     private void endDeleted() {
-        Set<String> gone = findDeleted();
         for (Feed feed : List.copyOf(feeds)) {
-            if (feed.cursors().keySet().stream().anyMatch(partition -> gone.contains(partition.topic()))) {
+            if (feed.cursors().keySet().stream().anyMatch(partition -> reader.isMissing(partition.topic()))) {
                 remove(feed);
                 feed.finish();
             }
-        }
-    }
-
-    private Set<String> findDeleted() {
-        try {
-            return deleted.among(readers.keySet());
-        } catch (WakeupException arrived) {
-            return Set.of();
         }
     }
 
@@ -130,50 +117,30 @@ final class TailReader implements Runnable {
         }
     }
 
-    /** Takes in those that stand where the consumer stands, or before; the others have to catch up first. */
+    /** Takes in those that stand where the reader stands, or further on; the others have to catch up first. */
     private void admit() {
-        List<TopicPartition> fresh = new ArrayList<>();
         for (Feed feed = arrivals.poll(); feed != null; feed = arrivals.poll()) {
             if (feed.cursors().values().stream().allMatch(this::isNotBehind)) {
-                add(feed, fresh);
+                join(feed);
             } else {
                 pool.feed(feed);
             }
         }
-        if (!fresh.isEmpty()) {
-            consumer.assign(readers.keySet());
-            fresh.forEach(partition -> consumer.seek(partition, positions.getOrDefault(partition, 0L)));
-        }
     }
 
     private boolean isNotBehind(Cursor cursor) {
-        Long position = positions.get(cursor.partition());
-        return position == null || cursor.next() >= position;
+        return cursor.next() >= positions.getOrDefault(cursor.partition(), 0L);
     }
 
-    private void add(Feed feed, List<TopicPartition> fresh) {
+    private void join(Feed feed) {
         feeds.add(feed);
         for (Cursor cursor : feed.cursors().values()) {
             TopicPartition partition = cursor.partition();
             if (positions.putIfAbsent(partition, cursor.next()) == null) {
-                fresh.add(partition);
+                reader.seek(partition, cursor.next(), Long.MAX_VALUE);
             }
             readers.computeIfAbsent(partition, unread -> new ArrayList<>()).add(feed);
         }
-    }
-
-    private ConsumerRecords<byte[], byte[]> poll() {
-        try {
-            return consumer.poll(POLL);
-        } catch (WakeupException arrived) {
-            return ConsumerRecords.empty();
-        } catch (OffsetOutOfRangeException gone) {
-            OutOfRange.goOn(consumer, gone).forEach(this::moveTo);
-        } catch (RetriableException e) {
-            // Any other failure would repeat and hold up all streams, so it ends this reader.
-            failures.pauseAfter(e, readers.keySet());
-        }
-        return ConsumerRecords.empty();
     }
 
     private void moveTo(TopicPartition partition, long offset) {
@@ -183,9 +150,10 @@ final class TailReader implements Runnable {
         }
     }
 
-    private void deliver(ConsumerRecords<byte[], byte[]> records) {
-        for (TopicPartition partition : records.partitions()) {
-            List<ConsumerRecord<byte[], byte[]>> news = records.records(partition);
+    private void deliver(List<ConsumerRecord<byte[], byte[]>> records) {
+        Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> byPartition = records.stream()
+                .collect(Collectors.groupingBy(record -> new TopicPartition(record.topic(), record.partition())));
+        byPartition.forEach((partition, news) -> {
             // The last reader of this partition may have left at an earlier partition of the same poll.
             positions.replace(partition, news.get(news.size() - 1).offset() + 1);
             for (Feed feed : List.copyOf(readers.getOrDefault(partition, List.of()))) {
@@ -196,7 +164,7 @@ final class TailReader implements Runnable {
                     }
                 }
             }
-        }
+        });
     }
 
     private static boolean deliver(Cursor cursor, Feed feed, List<ConsumerRecord<byte[], byte[]>> records) {
@@ -217,9 +185,6 @@ final class TailReader implements Runnable {
                 remove(feed);
             }
         }
-        if (!readers.keySet().equals(consumer.assignment())) {
-            consumer.assign(readers.keySet());
-        }
     }
 
     private void remove(Feed feed) {
@@ -231,6 +196,7 @@ final class TailReader implements Runnable {
                 if (others.isEmpty()) {
                     readers.remove(partition);
                     positions.remove(partition);
+                    reader.remove(List.of(partition));
                 }
             }
         }

@@ -11,6 +11,7 @@ import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.Receipt;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
@@ -93,6 +94,12 @@ final class V2Records {
     }
 
     private ObjectNode entry(String format, ConsumerRecord<byte[], byte[]> record) {
+        if (record instanceof OversizedRecord oversized) {
+            throw HttpError.coded(
+                    SchemaFormats.TOO_LARGE,
+                    "Offset " + record.offset() + " of " + record.topic() + "-" + record.partition() + " is skipped. "
+                            + oversized.reason());
+        }
         ObjectNode entry = Json.object().put("topic", record.topic());
         entry.set("key", record.key() == null ? NullNode.getInstance() : data(format, Written.key(record)));
         entry.set("value", record.value() == null ? NullNode.getInstance() : data(format, Written.value(record)));

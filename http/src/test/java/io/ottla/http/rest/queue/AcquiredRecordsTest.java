@@ -3,6 +3,8 @@ package io.ottla.http.rest.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.limits.OversizedRecord;
+import io.ottla.limits.RecordLimit;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,22 +57,22 @@ class AcquiredRecordsTest {
     }
 
     @Test
-    void doesNotDecompressAHugeRecordAndGoesOnWithTheNextBatch() {
+    void doesNotDecompressAHugeRecordAndGoesOnBehindIt() {
         ByteBuffer batches = ByteBuffer.allocate(1 << 20)
-                .put(batch(17 << 20, 0, 1).buffer())
+                .put(batch((int) RecordLimit.inBatchOf(0), 0).buffer())
                 .put(batch(1, 2, 4).buffer());
         var answer = new ShareFetchResponseData.PartitionData()
                 .setRecords(MemoryRecords.readableRecords(batches.flip()))
                 .setAcquiredRecords(List.of(range(0, 4, 1)));
 
         try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add)) {
-            assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
+            assertThat(acquired.next()).isInstanceOf(OversizedRecord.class);
 
             assertThat(Stream.generate(acquired::next)
                             .takeWhile(Objects::nonNull)
                             .map(ConsumerRecord::offset))
                     .containsExactly(2L, 4L);
-            assertThat(judged()).as("unread records are no gaps").containsExactly("3-3");
+            assertThat(judged()).as("an unread record is no gap").containsExactly("1-1", "3-3");
         }
     }
 

@@ -9,11 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
@@ -28,8 +25,8 @@ class TailReaderTest {
 
     private final ReaderPool pool =
             new ReaderPool(RestSettings.of(ClusterClients.anonymous("not an address"), new LonePeer()));
-    private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
-    private final TailReader reader = new TailReader(pool, consumer);
+    private final ScriptedReader records = new ScriptedReader();
+    private final TailReader reader = new TailReader(pool, records);
     private final Feed quiet = feed(0, QUIET);
 
     @Test
@@ -48,28 +45,17 @@ class TailReaderTest {
 
     @Test
     void aFailureThatCannotHealEndsTheStreams() {
-        run(() -> consumer.setPollException(new KafkaException("a record is corrupt")));
+        run(() -> {
+            throw new KafkaException("a record is corrupt");
+        });
 
         assertThat(quiet.isExhausted()).isTrue();
     }
 
-    @Test
-    void streamsOutlastAFailureThatCanHeal() {
-        run(() -> consumer.setPollException(new TimeoutException()), () -> write(0, 1, QUIET));
-
-        assertThat(taken(quiet)).containsExactly("quiet-0@0");
-        assertThat(quiet.isExhausted()).isFalse();
-    }
-
     private void run(Runnable... steps) {
-        for (String topic : List.of("quiet", "busy")) {
-            consumer.updatePartitions(topic, List.of(new PartitionInfo(topic, 0, null, null, null)));
-        }
         reader.add(quiet);
-        // The first poll ends with the wake-up for the new streams.
-        consumer.scheduleNopPollTask();
-        Stream.of(steps).forEach(consumer::schedulePollTask);
-        consumer.schedulePollTask(pool::close);
+        records.steps.addAll(List.of(steps));
+        records.steps.add(pool::close);
         reader.run();
     }
 
@@ -77,13 +63,13 @@ class TailReaderTest {
         List<Cursor> cursors = Stream.of(partitions)
                 .map(partition -> new Cursor(partition, from, Long.MAX_VALUE))
                 .toList();
-        return new Feed(pool, cursors, Optional.empty());
+        return new Feed(pool, "User:a", cursors, Optional.empty());
     }
 
     private void write(long from, long to, TopicPartition... partitions) {
         for (TopicPartition partition : partitions) {
             for (long offset = from; offset < to; offset++) {
-                consumer.addRecord(new ConsumerRecord<>(
+                records.log.add(new ConsumerRecord<>(
                         partition.topic(),
                         partition.partition(),
                         offset,

@@ -50,6 +50,13 @@ final class CountedPattern {
                 .find();
     }
 
+    /** Whether the whole text matches. */
+    boolean isAllOf(String text, Steps steps) {
+        return pattern.matcher(new CountedText(text, steps))
+                .useTransparentBounds(true)
+                .matches();
+    }
+
     private record CountedText(String text, Steps steps) implements CharSequence {
         @Override
         public int length() {

@@ -2,9 +2,9 @@ package io.ottla.records.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.ottla.limits.LimitRefusals;
 import java.io.IOException;
 import java.io.Writer;
-import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the heap that decoded data takes, before it is taken. Throws {@link TooLargeData} beyond its {@link DecodeLimit}. One thread. */
 public final class DecodedSize {
@@ -16,8 +16,6 @@ public final class DecodedSize {
     static final int ARRAY = 96;
     static final int OBJECT = 160;
 
-    private static final LongAdder REFUSALS = new LongAdder();
-
     private final long most;
     private long taken;
 
@@ -25,17 +23,14 @@ public final class DecodedSize {
         this.most = most;
     }
 
-    /** How often this process has met the limit. */
-    public static long refusals() {
-        return REFUSALS.sum();
-    }
-
     /** Counts so many bytes. */
     public void take(long bytes) {
         boolean fitted = taken <= most;
         taken += bytes;
         if (taken > most) {
-            REFUSALS.add(fitted ? 1 : 0);
+            if (fitted) {
+                LimitRefusals.DECODED_SIZE.add();
+            }
             throw new TooLargeData(most);
         }
     }

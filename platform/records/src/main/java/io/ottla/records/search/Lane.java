@@ -1,5 +1,6 @@
 package io.ottla.records.search;
 
+import io.ottla.limits.RecordLimit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -154,7 +155,7 @@ final class Lane {
         long size = 1 + length(record.key()) + length(record.value());
         // Reading a header also releases its reference to the fetched batch.
         for (Header header : record.headers()) {
-            size += header.key().length() + length(header.value());
+            size += RecordLimit.HEADER_BYTES + header.key().length() + length(header.value());
         }
         return size;
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.Payload;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
@@ -121,6 +122,10 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     /** Throws {@link SchemaCatalog.Unavailable} if the registry does not answer, because matches would be missed. */
     @Override
     public boolean test(ConsumerRecord<byte[], byte[]> record) {
+        if (record instanceof OversizedRecord) {
+            // It may match, so it is listed.
+            return true;
+        }
         boolean matches = key.map(wanted -> hasKey(wanted, record)).orElse(true)
                 && ((text.isEmpty() && conditions.isEmpty()) || hasContent(record));
         decoder.outage().ifPresent(outage -> {

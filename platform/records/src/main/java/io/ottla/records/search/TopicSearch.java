@@ -17,8 +17,11 @@ import org.apache.kafka.common.TopicPartition;
  * timestamps do not. A match comes only when no partition is expected to have an earlier one. Blocks; for one thread.
  */
 public final class TopicSearch {
-    private static final long MAX_HELD_BYTES = 24L << 20;
-    private static final long MAX_STEP_BYTES = 8L << 20;
+    /** A node runs a dozen searches at once. */
+    private static final long MAX_STEP_BYTES =
+            Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 256);
+
+    private static final long MAX_HELD_BYTES = 3 * MAX_STEP_BYTES;
 
     /** The offsets in the windows of all partitions. Going backwards, a step that ends early has read them in vain. */
     private static final int ROUND_OFFSETS = 20_000;

@@ -9,6 +9,7 @@ import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.headers.Accept;
 import akka.http.scaladsl.model.EntityStreamSizeException;
 import akka.util.ByteString;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
 import io.ottla.web.Exchange;
@@ -100,10 +101,11 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
     /**
      * Reserves a place for an endless response.
      *
-     * @throws HttpError with 503 if the port has its maximum of streams
+     * @throws HttpError with 503 if the caller has its share of the port's streams
      */
     public void reserveStream() {
-        if (!exchange().reserveStream()) {
+        if (!exchange().reserveStream(Caller.principal(caller()))) {
+            LimitRefusals.HTTP_STREAMS.add();
             throw HttpError.of(503, "This node has too many open streams; retry, or use another node");
         }
     }

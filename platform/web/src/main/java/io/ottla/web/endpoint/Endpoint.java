@@ -75,12 +75,12 @@ public record Endpoint(
 
     /** A handler whose work may block, and runs on the pool. */
     public static Handler blocking(CallPool pool, Function<Call, HttpResponse> work) {
-        return call -> pool.submit(() -> work.apply(call));
+        return call -> pool.submit(call, () -> work.apply(call));
     }
 
     /** The same with the request's body. It arrives first, so a slow client holds no thread. */
     public static Handler blockingWithBody(CallPool pool, BiFunction<Call, ByteString, HttpResponse> work) {
-        return call -> call.body().thenCompose(body -> pool.submit(() -> work.apply(call, body)));
+        return call -> call.body().thenCompose(body -> pool.submit(call, () -> work.apply(call, body)));
     }
 
     /** The same, taking a body of this schema. */

@@ -11,15 +11,50 @@ import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class CallPoolTest {
+    private static final String ANONYMOUS = "User:ANONYMOUS";
+
+    @Test
+    void servesAnotherPrincipalWhileOneHasAllThreadsAndTheWholeQueue() {
+        try (CallPool pool = new CallPool("test", 2, 2, "too many requests")) {
+            CompletableFuture<String> release = new CompletableFuture<>();
+            var greedy = Stream.generate(() -> pool.submit("User:greedy", () -> false, release::join))
+                    .limit(5)
+                    .toList();
+
+            assertThat(pool.submit("User:admin", () -> false, () -> "served").join())
+                    .isEqualTo("served");
+
+            assertThat(greedy.get(4)).isCompletedExceptionally();
+            release.complete("done");
+            assertThat(greedy.subList(0, 4)).extracting(CompletableFuture::join).containsOnly("done");
+        }
+    }
+
+    @Test
+    void dropsAWaitingCallWhoseClientHasGone() {
+        try (CallPool pool = new CallPool("test", 1, 1, "too many requests")) {
+            var longEnough = new CompletableFuture<String>().completeOnTimeout("done", 1_100, TimeUnit.MILLISECONDS);
+            var first = pool.submit(ANONYMOUS, () -> false, longEnough::join);
+            var second = pool.submit(ANONYMOUS, () -> true, () -> "done");
+
+            assertThat(first.join()).isEqualTo("done");
+            assertThatThrownBy(second::join).hasMessageContaining("too many requests");
+        }
+    }
+
     @Test
     void refusesACallThatHasWaitedTooLong() {
         try (CallPool pool = new CallPool("test", 1, 1, "too many requests", Duration.ZERO)) {
-            assertThatThrownBy(() -> pool.submit(() -> "done").join()).hasMessageContaining("too many requests");
+            assertThatThrownBy(() ->
+                            pool.submit(ANONYMOUS, () -> false, () -> "done").join())
+                    .hasMessageContaining("too many requests");
         }
     }
 
@@ -28,8 +63,8 @@ class CallPoolTest {
         try (CallPool pool = new CallPool("test-calls", 1, 1, "too many requests");
                 RunningFront front = serving(pool)) {
             CompletableFuture<String> release = new CompletableFuture<>();
-            var running = pool.submit(release::join);
-            var queued = pool.submit(() -> "queued");
+            var running = pool.submit(ANONYMOUS, () -> false, release::join);
+            var queued = pool.submit(ANONYMOUS, () -> false, () -> "queued");
             var refused = front.get("/thread");
             release.complete("done");
             assertThat(refused.statusCode()).isEqualTo(503);

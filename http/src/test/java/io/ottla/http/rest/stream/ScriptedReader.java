@@ -1,0 +1,86 @@
+package io.ottla.http.rest.stream;
+
+import io.ottla.clients.read.RecordReader;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.ObjLongConsumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.TopicPartition;
+
+/** Runs one step of a test in each poll, and then gives all that was written behind its positions. */
+final class ScriptedReader implements RecordReader {
+    final Queue<Runnable> steps = new ArrayDeque<>();
+    final List<ConsumerRecord<byte[], byte[]>> log = new ArrayList<>();
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> poll(Duration wait, LongPredicate admits) {
+        steps.remove().run();
+        List<ConsumerRecord<byte[], byte[]>> news = new ArrayList<>();
+        for (ConsumerRecord<byte[], byte[]> record : log) {
+            if (positions.replace(
+                    new TopicPartition(record.topic(), record.partition()), record.offset(), record.offset() + 1)) {
+                news.add(record);
+            }
+        }
+        return news;
+    }
+
+    @Override
+    public void seek(TopicPartition partition, long from, long until) {
+        positions.put(partition, from);
+    }
+
+    @Override
+    public void remove(Collection<TopicPartition> partitions) {
+        partitions.forEach(positions::remove);
+    }
+
+    @Override
+    public Set<TopicPartition> partitions() {
+        return Set.copyOf(positions.keySet());
+    }
+
+    @Override
+    public long position(TopicPartition partition) {
+        return positions.get(partition);
+    }
+
+    @Override
+    public OptionalLong lag(TopicPartition partition) {
+        return OptionalLong.of(0);
+    }
+
+    @Override
+    public void onMove(ObjLongConsumer<TopicPartition> listener) {}
+
+    @Override
+    public boolean isMissing(String topic) {
+        return false;
+    }
+
+    @Override
+    public boolean isThrottled() {
+        return false;
+    }
+
+    @Override
+    public long heldBytes() {
+        return 0;
+    }
+
+    @Override
+    public void wakeup() {}
+
+    @Override
+    public void close() {}
+}

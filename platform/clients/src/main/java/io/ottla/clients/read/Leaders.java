@@ -1,0 +1,143 @@
+package io.ottla.clients.read;
+
+import io.ottla.clients.Backoff;
+import io.ottla.clients.BrokerConnections;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.jspecify.annotations.Nullable;
+
+/** Who leads the partitions of a reader. It asks the cluster only when it has a doubt, and creates no topic. */
+final class Leaders {
+    static final int TIMEOUT_MS = 5_000;
+    static final long RETRY_MS = 100;
+    private static final long LONGEST_RETRY_MS = 1_000;
+
+    /** A broker may hear of a new topic after its reader has. */
+    private static final int MISSES_UNTIL_MISSING = 4;
+
+    private final BrokerConnections connections;
+    private final Consumer<KafkaException> refused;
+    private Map<TopicPartition, Leader> known = Map.of();
+    private Map<String, Integer> misses = Map.of();
+    private Backoff pauses = pauses();
+    private boolean doubts;
+    private boolean asking;
+    private long earliestMs = Long.MIN_VALUE;
+    private long calmSinceMs = Long.MIN_VALUE;
+
+    /** The leader of a partition in one epoch. */
+    record Leader(Node node, Optional<Integer> epoch, Uuid topicId) {}
+
+    /** {@code refused} is told of failures that a retry does not mend. */
+    Leaders(BrokerConnections connections, Consumer<KafkaException> refused) {
+        this.connections = connections;
+        this.refused = refused;
+    }
+
+    private static Backoff pauses() {
+        return new Backoff(RETRY_MS, LONGEST_RETRY_MS);
+    }
+
+    /** Null if none is known. That is a doubt. */
+    @Nullable
+    Leader of(TopicPartition partition) {
+        Leader leader = known.get(partition);
+        doubts |= leader == null;
+        return leader;
+    }
+
+    void doubt() {
+        doubts = true;
+    }
+
+    boolean isMissing(String topic) {
+        return misses.getOrDefault(topic, 0) >= MISSES_UNTIL_MISSING;
+    }
+
+    /** A topic that is read anew may have been created since. */
+    void forgetMisses(String topic) {
+        if (isMissing(topic)) {
+            misses.remove(topic);
+        }
+    }
+
+    void drive(Collection<TopicPartition> partitions, long nowMs) {
+        if (!doubts || asking || nowMs < earliestMs || partitions.isEmpty()) {
+            return;
+        }
+        if (nowMs >= calmSinceMs) {
+            pauses = pauses();
+        }
+        doubts = false;
+        asking = true;
+        List<String> topics =
+                partitions.stream().map(TopicPartition::topic).distinct().toList();
+        connections
+                .any()
+                .send(
+                        new MetadataRequest.Builder(topics, false),
+                        TIMEOUT_MS,
+                        MetadataResponse.class,
+                        this::read,
+                        this::failed);
+    }
+
+    private void failed(KafkaException failure) {
+        doubts = true;
+        pause();
+        if (!(failure instanceof RetriableException)) {
+            refused.accept(failure);
+        }
+    }
+
+    private void pause() {
+        asking = false;
+        earliestMs = FetchingReader.nowMs() + pauses.nextMs();
+        calmSinceMs = earliestMs + LONGEST_RETRY_MS;
+    }
+
+    private void read(MetadataResponse response) {
+        connections.learn(response.brokers());
+        Map<TopicPartition, Leader> leaders = new HashMap<>();
+        Map<String, Integer> missed = new HashMap<>();
+        for (MetadataResponse.TopicMetadata topic : response.topicMetadata()) {
+            if (topic.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                missed.put(topic.topic(), misses.getOrDefault(topic.topic(), 0) + 1);
+            } else if (topic.error() == Errors.TOPIC_AUTHORIZATION_FAILED) {
+                refused.accept(new TopicAuthorizationException(Set.of(topic.topic())));
+            } else if (topic.error() == Errors.INVALID_TOPIC_EXCEPTION) {
+                refused.accept(topic.error().exception("Invalid topic: " + topic.topic()));
+            }
+            for (MetadataResponse.PartitionMetadata partition : topic.partitionMetadata()) {
+                partition
+                        .leaderId
+                        .map(response.brokersById()::get)
+                        .ifPresent(node -> leaders.put(
+                                partition.topicPartition, new Leader(node, partition.leaderEpoch, topic.topicId())));
+            }
+        }
+        boolean hasNews = !known.keySet().containsAll(leaders.keySet());
+        known = leaders;
+        misses = missed;
+        pause();
+        if (hasNews) {
+            // A reader that goes from topic to topic is no retry.
+            earliestMs = Long.MIN_VALUE;
+            pauses = pauses();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.ottla.clients.read;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.jspecify.annotations.Nullable;
+
+/** How far a reader is in one partition. */
+final class ReadPartition {
+    private static final int NO_EPOCH = -1;
+
+    final TopicPartition id;
+    long until;
+
+    /** The end of what may be read, as of the last fetch. */
+    OptionalLong end = OptionalLong.empty();
+
+    /** Its position is not in the log, so it is not fetched until the leader has named another. */
+    boolean needsReset;
+
+    /** It is not fetched before this time. */
+    long dueMs = Long.MIN_VALUE;
+
+    @Nullable
+    FetchedBatches fetched;
+
+    private long position;
+
+    /** Of the offset before the position. */
+    private int epoch = NO_EPOCH;
+
+    /** The leader that has last answered a fetch at its position. */
+    private Leaders.@Nullable Leader answeredBy;
+
+    ReadPartition(TopicPartition id, long position) {
+        this.id = id;
+        this.position = position;
+    }
+
+    long position() {
+        return position;
+    }
+
+    /** Takes the position of its batches. Returns whether it has moved. */
+    boolean follow(FetchedBatches batches) {
+        boolean moves = batches.position() > position;
+        if (moves) {
+            position = batches.position();
+            epoch = batches.epoch();
+        }
+        return moves;
+    }
+
+    void moveTo(long offset) {
+        drop();
+        position = offset;
+        epoch = NO_EPOCH;
+        needsReset = false;
+        end = OptionalLong.empty();
+    }
+
+    void drop() {
+        if (fetched != null) {
+            fetched.close();
+            fetched = null;
+        }
+    }
+
+    /** A new leader is asked whether it has the last record that was read (KIP-320). */
+    FetchRequest.PartitionData request(Leaders.Leader leader, int maxBytes) {
+        boolean compares = epoch != NO_EPOCH
+                && answeredBy != null
+                && answeredBy.topicId().equals(leader.topicId())
+                && !answeredBy.epoch().equals(leader.epoch());
+        return new FetchRequest.PartitionData(
+                Uuid.ZERO_UUID,
+                position,
+                FetchRequest.INVALID_LOG_START_OFFSET,
+                maxBytes,
+                leader.epoch(),
+                compares ? Optional.of(epoch) : Optional.empty());
+    }
+
+    void answeredBy(Leaders.Leader leader) {
+        answeredBy = leader;
+    }
+}
