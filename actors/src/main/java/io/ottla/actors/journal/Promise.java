@@ -31,17 +31,25 @@ record Promise(long epoch, UUID writerId, UUID directoryId) {
         }
         try {
             List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-            return Optional.of(new Promise(
-                    Long.parseLong(lines.get(0)), UUID.fromString(lines.get(1)), UUID.fromString(lines.get(2))));
+            Promise promise = new Promise(
+                    Long.parseLong(lines.get(0)), UUID.fromString(lines.get(1)), UUID.fromString(lines.get(2)));
+            if (lines.size() > 3) {
+                TextChecksum.require(promise.text(), lines.get(3));
+            }
+            return Optional.of(promise);
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new JournalDamagedException(
                     "the promise in " + file + " is unreadable (" + e.getMessage() + "). " + QuorumFolder.REMEDY);
         }
     }
 
+    private String text() {
+        return epoch + "\n" + writerId + "\n" + directoryId + "\n";
+    }
+
     /** Keeps the promise: on disk when this returns, the old one until then. */
     void save(Path file) {
-        String text = epoch + "\n" + writerId + "\n" + directoryId + "\n";
+        String text = text() + TextChecksum.of(text()) + "\n";
         try {
             DurableFile.replace(file, StandardCharsets.UTF_8.encode(text));
         } catch (IOException e) {

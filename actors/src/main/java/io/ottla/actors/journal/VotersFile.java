@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The latest voter set known to this folder, as text: {@code epoch index}, then {@code node directory host port} for
+ * The latest voter set known to this folder, as text: {@code epoch index checksum}, then {@code node directory host port} for
  * each voter. Non-voters use it to find the voters. In a new cluster it holds the initial voters.
  */
 final class VotersFile {
@@ -29,7 +29,11 @@ final class VotersFile {
             List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
             String[] first = lines.get(0).split(" ", -1);
             List<VoterAt> voters = lines.stream().skip(1).map(VotersFile::voter).toList();
-            return Optional.of(new KnownVoters(Long.parseLong(first[0]), Long.parseLong(first[1]), voters));
+            KnownVoters known = new KnownVoters(Long.parseLong(first[0]), Long.parseLong(first[1]), voters);
+            if (first.length > 2) {
+                TextChecksum.require(text(known, ""), first[2]);
+            }
+            return Optional.of(known);
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new JournalDamagedException("the list of voters in " + file + " is unreadable (" + e.getMessage()
                     + "). " + QuorumFolder.REMEDY);
@@ -38,15 +42,19 @@ final class VotersFile {
 
     /** Keeps the voters: on disk when this returns, the old ones until then. */
     static void save(Path file, KnownVoters known) {
-        String text = known.voters().stream()
-                .map(voter -> voter.nodeId() + " " + voter.directoryId() + " "
-                        + voter.address().host() + " " + voter.address().port() + "\n")
-                .collect(Collectors.joining("", known.epoch() + " " + known.index() + "\n", ""));
+        String text = text(known, " " + TextChecksum.of(text(known, "")));
         try {
             DurableFile.replace(file, StandardCharsets.UTF_8.encode(text));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write the list of voters to " + file, e);
         }
+    }
+
+    private static String text(KnownVoters known, String checksum) {
+        return known.voters().stream()
+                .map(voter -> voter.nodeId() + " " + voter.directoryId() + " "
+                        + voter.address().host() + " " + voter.address().port() + "\n")
+                .collect(Collectors.joining("", known.epoch() + " " + known.index() + checksum + "\n", ""));
     }
 
     private static VoterAt voter(String line) {

@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,34 @@ class VoterStoreTest {
         Files.write(log(), new byte[0]);
 
         assertThatThrownBy(this::reopened).hasMessageContaining("the file is empty");
+    }
+
+    @Test
+    void noFlippedBitChangesWhatAListOfVotersOrAPromiseSays() throws IOException {
+        Path file = root.resolve("text");
+        KnownVoters voters = new KnownVoters(1, 2, List.of(OTHER));
+        VotersFile.save(file, voters);
+        assertEachFlipIsHarmlessOrFound(file, () -> VotersFile.load(file).orElseThrow(), voters);
+
+        Promise promise = new Promise(13, new UUID(1, 2), new UUID(3, 4));
+        promise.save(file);
+        assertEachFlipIsHarmlessOrFound(file, () -> Promise.load(file).orElseThrow(), promise);
+    }
+
+    private static void assertEachFlipIsHarmlessOrFound(Path file, Supplier<Object> load, Object saved)
+            throws IOException {
+        byte[] intact = Files.readAllBytes(file);
+        assertThat(load.get()).isEqualTo(saved);
+        for (int bit = 0; bit < 8 * intact.length; bit++) {
+            byte[] flipped = intact.clone();
+            flipped[bit / 8] ^= (byte) (1 << (bit % 8));
+            Files.write(file, flipped);
+            try {
+                assertThat(load.get()).as("bit %d", bit).isEqualTo(saved);
+            } catch (JournalDamagedException found) {
+                assertThat(found).hasMessageContaining("is unreadable");
+            }
+        }
     }
 
     @Test
