@@ -62,7 +62,7 @@ public final class LogRepair {
         this.pace = pace;
     }
 
-    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment, and is returned. In a log without holes it also rebuilds wrong indexes and leader epochs, see {@link #indexFaults}. */
+    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment. Those above the log's start are returned. In a log without holes it also rebuilds wrong indexes and leader epochs, see {@link #indexFaults}. */
     public List<Hole> check(long offset) {
         LogView view = log.view();
         int index = view.floorIndex(offset);
@@ -78,7 +78,11 @@ public final class LogRepair {
             }
             boolean holds = found.equals(segment.holes()) || owner.mend(new LogMend.Checked(view, segment, found));
             // A cut or a deletion during the check looks like damage.
-            return holds || (!view.isOutdated() && !segment.segment().log().isGone()) ? found : List.of();
+            return holds || (!view.isOutdated() && !segment.segment().log().isGone())
+                    ? found.stream()
+                            .filter(hole -> hole.to() > view.logStartOffset())
+                            .toList()
+                    : List.of();
         } catch (SegmentGoneException deletedMeanwhile) {
             return List.of();
         } catch (IOException failure) {

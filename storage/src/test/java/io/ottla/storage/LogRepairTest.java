@@ -89,6 +89,16 @@ class LogRepairTest extends DamagedLogFixture {
     }
 
     @Test
+    void damageBelowTheLogStartIsNotReported() throws IOException {
+        harm(Harm.FLIPPED_VALUE);
+        assertThat(repair().check(10)).hasSize(1);
+
+        log.advanceLogStart(14);
+
+        assertThat(repair().check(10)).isEmpty();
+    }
+
+    @Test
     void theLostOldestSegmentIsCopiedFromTheLogStart() throws IOException {
         log.advanceLogStart(3);
         directory.close();

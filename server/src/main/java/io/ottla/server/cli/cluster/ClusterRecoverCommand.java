@@ -34,7 +34,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         console.err()
                 .println(
                         execute
-                                ? "This node is now the only voter. Start it; never start the lost voters from their old folders."
+                                ? "This node is now the only voter. Start it. Move DATA/quorum of the lost voters away before you start them; keep their log directories."
                                 : "Nothing was changed. Stop all nodes, then add --execute; changes that only the lost voters had are lost.");
         return 0;
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.apache.kafka.common.internals.Topic;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,6 +75,15 @@ public final class LogSalvageCommand implements Callable<Integer> {
         console.out()
                 .println("If the topic is compacted, a lost tombstone brings its key back,"
                         + " and a lost value brings back an older one.");
+        String name = String.valueOf(folder.toAbsolutePath().normalize().getFileName());
+        if (name.startsWith(Topic.TRANSACTION_STATE_TOPIC_NAME + "-")) {
+            console.out()
+                    .println(
+                            "The coordinator may forget an open transaction. Run 'ottla transaction hanging --all' afterwards.");
+        } else if (name.startsWith(Topic.GROUP_METADATA_TOPIC_NAME + "-")) {
+            console.out()
+                    .println("Groups may go back to older offsets. Check them with 'ottla group describe' afterwards.");
+        }
     }
 
     private static String describe(LostMarker.Outcome outcome) {
