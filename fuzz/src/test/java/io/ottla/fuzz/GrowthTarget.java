@@ -2,11 +2,12 @@ package io.ottla.fuzz;
 
 import java.time.Duration;
 
-/** A target whose input may ask for much memory or work. It runs with a node's smallest heap, and a short time for each input. */
+/** A target whose input may ask for much memory or work. It runs with a small heap, and a short time for each input. */
 public interface GrowthTarget extends FuzzTarget {
+    /** Jazzer itself does not start with half of it. */
     @Override
     default int heapMib() {
-        return 128;
+        return 256;
     }
 
     @Override

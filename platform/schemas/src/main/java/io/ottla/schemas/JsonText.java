@@ -43,6 +43,8 @@ public final class JsonText {
             JsonLocation at = e.getLocation();
             String place = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
             throw new InvalidSchema("not JSON" + place + ": " + e.getOriginalMessage());
+        } catch (NumberFormatException e) {
+            throw new InvalidSchema("the text has a number that is too large");
         }
     }
 
