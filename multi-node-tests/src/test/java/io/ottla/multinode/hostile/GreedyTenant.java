@@ -77,6 +77,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                 "a giant record", this::readsAGiantRecordOnEveryRoute,
                 "a member", this::readsManyRecordsAsAMember,
                 "a JSON tree", this::readsAWideDocument,
+                "wide bodies", this::producesWideDocuments,
                 "stalled streams", this::opensStreamsAndReadsNothing,
                 "all members", this::takesAllMembers,
                 "a pattern", this::subscribesByAPatternThatBacktracks,
@@ -146,6 +147,20 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                 mallory.call("GET", "$C/topics/" + TREE + "/records?from=beginning&live=false", "");
 
         assertThat(response.body().substring(0, 300)).contains("\"type\":\"JSON\",\"data\":[{},{},");
+    }
+
+    private void producesWideDocuments() {
+        String empties = "[" + "{},".repeat(4_000_000) + "{}]";
+
+        assertThat(mallory.call(
+                                "POST",
+                                "$C/topics/" + TYPED + "/records",
+                                "{\"value\": {\"type\": \"JSON\", \"data\": " + empties + "}}")
+                        .body())
+                .contains("413", "too many values");
+        assertThat(mallory.call("POST", "/topics/" + TYPED, "{\"records\": " + empties + "}")
+                        .body())
+                .contains("413", "too many values");
     }
 
     private void opensStreamsAndReadsNothing() {

@@ -49,7 +49,9 @@ final class HttpUser {
         return client.sendAsync(
                 HttpRequest.newBuilder(URI.create(url + path.replace("$C", String.valueOf(cluster))))
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
-                        .header("Content-Type", "application/json")
+                        .header(
+                                "Content-Type",
+                                path.startsWith("/topics/") ? "application/vnd.kafka.json.v2+json" : "application/json")
                         .header("Authorization", CrowdedNode.basic(name, CrowdedNode.PASSWORD))
                         .timeout(Duration.ofSeconds(60))
                         .build(),

@@ -21,7 +21,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -224,11 +223,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
             matching.news(open).ifPresent(topics -> open.subscribe(topics, this));
         }
         open.pause(open.assignment());
-        ConsumerRecords<byte[], byte[]> early = open.poll(wait);
-        // A new partition may be fetched before it is paused.
-        early.partitions()
-                .forEach(partition ->
-                        open.seek(partition, early.records(partition).get(0).offset()));
+        open.poll(wait);
     }
 
     private void fetch(Duration wait) {

@@ -1,6 +1,7 @@
 package io.ottla.http.rest.v2;
 
 import akka.http.javadsl.model.HttpResponse;
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,6 +14,7 @@ import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RecordTrees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,16 +68,14 @@ final class V2Produce {
         String topic = call.parameter("topic_name");
         return call.records()
                 .thenCompose(bytes -> send(
-                        topic,
-                        bytes.size(),
-                        partitions -> V2Batch.of(topic, partition, partitions, format, bytes, schemas)))
+                        topic, bytes, partitions -> V2Batch.of(topic, partition, partitions, format, bytes, schemas)))
                 .thenApply(answer -> Json.response(statusOf(answer), type, answer))
                 .exceptionally(failure -> {
                     throw KafkaFailures.translate(failure);
                 });
     }
 
-    private CompletionStage<ObjectNode> send(String topic, int bytes, IntFunction<V2Batch> parse) {
+    private CompletionStage<ObjectNode> send(String topic, ByteString bytes, IntFunction<V2Batch> parse) {
         SendDeadline deadline = SendDeadline.fromNow();
         return sendOnce(topic, bytes, parse, deadline).exceptionallyCompose(failure -> {
             if (Futures.unwrap(failure) instanceof HttpError refusal && refusal.code() == V2Batch.PARTITION_NOT_FOUND) {
@@ -88,15 +88,20 @@ final class V2Produce {
     }
 
     private CompletionStage<ObjectNode> sendOnce(
-            String topic, int bytes, IntFunction<V2Batch> parse, SendDeadline deadline) {
+            String topic, ByteString bytes, IntFunction<V2Batch> parse, SendDeadline deadline) {
         return sender.topics()
                 .partitions(topic)
                 .exceptionally(V2Produce::unknownTopic)
                 .thenComposeAsync(
-                        partitions -> sender.quotas().start(topic, bytes, () -> {
-                            V2Batch batch = parse.apply(partitions);
-                            return sendAll(batch, deadline).thenApply(outcomes -> answer(batch, outcomes));
-                        }),
+                        partitions -> sender.quotas()
+                                .start(
+                                        topic,
+                                        bytes.size(),
+                                        () -> RecordTrees.OF_NODE.parsing(bytes, () -> {
+                                            V2Batch batch = parse.apply(partitions);
+                                            return sendAll(batch, deadline)
+                                                    .thenApply(outcomes -> answer(batch, outcomes));
+                                        })),
                         sender.blocking())
                 .thenCompose(result -> result);
     }

@@ -10,6 +10,7 @@ import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.web.Json;
 import io.ottla.web.NoRoomForBody;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.RecordTrees;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -80,7 +81,12 @@ final class ProduceFlow {
         if (incoming instanceof Incoming.End end) {
             return CompletableFuture.completedFuture(line(end.why()));
         }
-        Optional<JsonNode> request = Json.parse(((Incoming.Bytes) incoming).json());
+        ByteString json = ((Incoming.Bytes) incoming).json();
+        return RecordTrees.OF_NODE.parsing(json, () -> produce(clusterId, topic, partitions, json));
+    }
+
+    private CompletionStage<ByteString> produce(String clusterId, String topic, int partitions, ByteString json) {
+        Optional<JsonNode> request = Json.parse(json);
         if (request.isEmpty()) {
             return CompletableFuture.completedFuture(line(notJson()));
         }

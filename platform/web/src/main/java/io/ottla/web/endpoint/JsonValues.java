@@ -5,7 +5,7 @@ import io.ottla.limits.HeapBudget;
 
 /** Bounds the tree that a JSON body would become, before it is parsed. Two bytes of text can take a hundred on the heap. */
 final class JsonValues {
-    private static final int VALUE_BYTES = 128;
+    static final int VALUE_BYTES = 128;
 
     /** The tree of one body may take as much as all waiting connections. */
     static final long MAX = HeapBudget.HTTP_CONNECTIONS.bytes() / VALUE_BYTES;
@@ -14,9 +14,11 @@ final class JsonValues {
 
     /** Whether the text has more than so many values. It need not be valid JSON. */
     static boolean exceed(ByteString body, long max) {
-        if (body.size() <= max) {
-            return false;
-        }
+        return body.size() > max && count(body, 1) > max;
+    }
+
+    /** The values in a text, of which an object counts as so many. */
+    static long count(ByteString body, int perObject) {
         long values = 0;
         boolean inString = false;
         boolean escaped = false;
@@ -28,9 +30,9 @@ final class JsonValues {
             } else if (inString) {
                 escaped = next == '\\';
             } else if (next == ',' || next == '[' || next == '{') {
-                values++;
+                values += next == '{' ? perObject : 1;
             }
         }
-        return values > max;
+        return values;
     }
 }

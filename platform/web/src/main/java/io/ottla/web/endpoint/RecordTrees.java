@@ -1,0 +1,54 @@
+package io.ottla.web.endpoint;
+
+import akka.util.ByteString;
+import io.ottla.limits.LimitRefusals;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/** Bounds what the large JSON bodies with records become, all together, before they are parsed (safety rule X1). Thread-safe. */
+public final class RecordTrees {
+    /** A third of the heap, for all ports of the process. */
+    public static final RecordTrees OF_NODE =
+            new RecordTrees(Runtime.getRuntime().maxMemory() / 3);
+
+    /** An object may be a record, which also has a result and an answer. */
+    private static final int VALUES_PER_OBJECT = 4;
+
+    /** A smaller tree does not count, so large bodies cannot keep ordinary ones out. */
+    private static final int FREE_VALUES = 4_096;
+
+    private final int mostValues;
+    private final Semaphore values;
+
+    RecordTrees(long bytes) {
+        mostValues = (int) Math.min(Integer.MAX_VALUE, bytes / JsonValues.VALUE_BYTES);
+        values = new Semaphore(mostValues);
+    }
+
+    /**
+     * Runs work that parses this body. The body counts until the work's stage completes.
+     *
+     * @return fails with an {@link HttpError}: 413 if the body can never fit, and 503 if it does not fit now
+     */
+    public <T> CompletionStage<T> parsing(ByteString body, Supplier<CompletionStage<T>> work) {
+        long count =
+                body.size() * (long) VALUES_PER_OBJECT <= FREE_VALUES ? 0 : JsonValues.count(body, VALUES_PER_OBJECT);
+        if (count <= FREE_VALUES) {
+            return work.get();
+        }
+        if (count > mostValues || !values.tryAcquire((int) count)) {
+            LimitRefusals.DECODED_SIZE.add();
+            return CompletableFuture.failedFuture(
+                    count > mostValues
+                            ? HttpError.of(
+                                    413,
+                                    "The JSON has too many values for this node; send fewer at once, or raise the heap in OTTLA_HEAP_OPTS")
+                            : HttpError.of(503, "This node is parsing too much JSON; nothing was sent, so retry"));
+        }
+        return CompletableFuture.completedFuture(work)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> values.release((int) count));
+    }
+}
