@@ -1,26 +1,24 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.compaction.OffsetMap;
 import io.ottla.storage.compaction.TransactionTracker;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
-import org.apache.kafka.common.utils.internals.CloseableIterator;
 
 /** Fills the key map of a compaction from the records that were not compacted yet. Records of aborted transactions do not count. One thread. */
 final class KeyCollector {
     private final SegmentScan scan;
     private final OffsetMap map;
-    private final BufferSupplier buffers;
+    private final StoredRecords records;
     private boolean sawTransaction;
 
-    KeyCollector(SegmentScan scan, OffsetMap map, BufferSupplier buffers) {
+    KeyCollector(SegmentScan scan, OffsetMap map, StoredRecords records) {
         this.scan = scan;
         this.map = map;
-        this.buffers = buffers;
+        this.records = records;
     }
 
     /** Notes every key of the records from an offset on. Returns where it came to: the end, or as far as the map has room. */
@@ -28,9 +26,9 @@ final class KeyCollector {
             throws IOException {
         TransactionTracker transactions = new TransactionTracker(aborted);
         for (SegmentView segment : segments) {
-            boolean complete = scan.scan(segment, from, (records, batch, isLast) -> {
+            boolean complete = scan.scan(segment, from, (bytes, batch, isLast) -> {
                 sawTransaction |= batch.isTransactional();
-                boolean fits = transactions.isObsolete(batch) || batch.isControlBatch() || putAll(batch, from);
+                boolean fits = transactions.isObsolete(batch) || batch.isControlBatch() || putAll(bytes, from);
                 if (fits) {
                     map.lookedAtUpTo(batch.lastOffset());
                 }
@@ -50,12 +48,12 @@ final class KeyCollector {
     void collectClean(List<SegmentView> segments, long to, List<AbortedTransaction> aborted) throws IOException {
         TransactionTracker transactions = new TransactionTracker(aborted);
         for (SegmentView segment : segments) {
-            scan.scan(segment, segment.baseOffset(), (records, batch, isLast) -> {
+            scan.scan(segment, segment.baseOffset(), (bytes, batch, isLast) -> {
                 if (batch.baseOffset() >= to) {
                     return false;
                 }
                 if (!transactions.isObsolete(batch) && !batch.isControlBatch()) {
-                    putKnown(batch, to);
+                    putKnown(bytes, to);
                 }
                 return true;
             });
@@ -67,11 +65,10 @@ final class KeyCollector {
         return sawTransaction;
     }
 
-    private boolean putAll(MutableRecordBatch batch, long from) {
+    private boolean putAll(ByteBuffer batch, long from) {
         boolean fits = true;
-        try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            while (fits && records.hasNext()) {
-                Record record = records.next();
+        try (StoredRecords record = records.open(batch)) {
+            while (fits && record.next()) {
                 boolean counts = record.hasKey() && record.offset() >= from;
                 fits = !counts || map.put(record.key(), record.offset(), !record.hasValue());
             }
@@ -79,13 +76,13 @@ final class KeyCollector {
         return fits;
     }
 
-    private void putKnown(MutableRecordBatch batch, long to) {
-        try (CloseableIterator<Record> records = batch.streamingIterator(buffers)) {
-            records.forEachRemaining(record -> {
+    private void putKnown(ByteBuffer batch, long to) {
+        try (StoredRecords record = records.open(batch)) {
+            while (record.next()) {
                 if (record.hasKey() && record.offset() < to) {
                     map.putIfKnown(record.key(), record.offset(), !record.hasValue());
                 }
-            });
+            }
         }
     }
 }

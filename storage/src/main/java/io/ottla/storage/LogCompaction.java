@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.CompactionOptions;
@@ -153,7 +154,8 @@ public final class LogCompaction {
                 config.compactionVersions(),
                 cleanable.endOffset() - from,
                 new SecureRandom());
-        KeyCollector keys = new KeyCollector(new SegmentScan(pace), map, buffers);
+        StoredRecords records = new StoredRecords(buffers, config.maxDecompressedBytes());
+        KeyCollector keys = new KeyCollector(new SegmentScan(pace), map, records);
         List<SegmentView> segments = segmentsBelow(cleanable.endOffset());
         // The marker of an earlier abort is not read, so all that its producer wrote later would count as aborted.
         List<AbortedTransaction> abortedInDirty = aborted.stream()
@@ -172,7 +174,7 @@ public final class LogCompaction {
         CompactionFilter filter =
                 new CompactionFilter(nowMs, config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
-                context, directory, suffix, config, pace, filter, transactions, buffers, options.bufferBytes());
+                context, directory, suffix, config, pace, filter, transactions, records, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);
     }
 

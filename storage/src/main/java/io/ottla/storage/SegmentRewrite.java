@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.TransactionTracker;
@@ -12,8 +13,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /**
  * Writes what compaction keeps of neighbouring segments into one new segment beside the log, forced to disk. Batches keep their offsets, producers,
@@ -28,7 +29,7 @@ final class SegmentRewrite {
     private final CompactionThrottle pace;
     private final CompactionFilter filter;
     private final TransactionTracker transactions;
-    private final BufferSupplier buffers;
+    private final StoredRecords records;
     private ByteBuffer kept;
 
     SegmentRewrite(
@@ -39,7 +40,7 @@ final class SegmentRewrite {
             CompactionThrottle pace,
             CompactionFilter filter,
             TransactionTracker transactions,
-            BufferSupplier buffers,
+            StoredRecords records,
             int bufferBytes) {
         this.context = context;
         this.directory = directory;
@@ -49,7 +50,7 @@ final class SegmentRewrite {
         this.pace = pace;
         this.filter = filter;
         this.transactions = transactions;
-        this.buffers = buffers;
+        this.records = records;
         this.kept = ByteBuffer.allocate(bufferBytes);
     }
 
@@ -65,9 +66,9 @@ final class SegmentRewrite {
         try {
             for (SegmentView segment : group) {
                 boolean lastSegment = segment == group.get(group.size() - 1);
-                scan.scan(segment, segment.baseOffset(), (records, batch, isLast) -> {
+                scan.scan(segment, segment.baseOffset(), (bytes, batch, isLast) -> {
                     filter.nextIsLastOfSegment(lastSegment && isLast);
-                    keep(records, out);
+                    keep(batch, bytes, out);
                     return true;
                 });
             }
@@ -87,12 +88,13 @@ final class SegmentRewrite {
         }
     }
 
-    private void keep(MemoryRecords batch, Segment out) throws IOException {
+    private void keep(RecordBatch batch, ByteBuffer bytes, Segment out) throws IOException {
         if (kept.position() > 0 && kept.remaining() < batch.sizeInBytes()) {
             write(out);
         }
-        kept = batch.filterTo(filter, kept, buffers, config.maxDecompressedBytes())
-                .outputBuffer();
+        ByteBufferOutputStream growing = new ByteBufferOutputStream(kept);
+        filter.filter(batch, bytes, records, growing);
+        kept = growing.buffer();
     }
 
     private void write(Segment out) throws IOException {

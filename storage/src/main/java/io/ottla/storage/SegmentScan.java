@@ -7,9 +7,9 @@ import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MutableRecordBatch;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Reads the batches of a sealed segment for a compaction, each checked before it is believed. One thread. */
 final class SegmentScan {
@@ -21,8 +21,8 @@ final class SegmentScan {
 
     /** Takes the batches one after the other. */
     interface Visitor {
-        /** Returns whether to go on. The records' bytes are valid until it returns. */
-        boolean visit(MemoryRecords records, MutableRecordBatch batch, boolean isLast) throws IOException;
+        /** Returns whether to go on. The batch's bytes are valid until it returns. */
+        boolean visit(ByteBuffer bytes, RecordBatch batch, boolean isLast) throws IOException;
     }
 
     /**
@@ -51,9 +51,7 @@ final class SegmentScan {
                                     + cursor.position() + ", offset " + cursor.baseOffset());
                 }
                 boolean isLast = cursor.position() + bytes == segment.size();
-                MemoryRecords records = MemoryRecords.readableRecords(holdable(segment, cursor));
-                Iterator<MutableRecordBatch> batches = records.batches().iterator();
-                if (!visitor.visit(records, batches.next(), isLast)) {
+                if (!visit(segment, cursor.batchBytes(), isLast, visitor)) {
                     return false;
                 }
             }
@@ -64,16 +62,19 @@ final class SegmentScan {
         }
     }
 
-    /** The log may have taken the batch before it was compacted, on a larger heap, or from a leader (safety rule X2). */
-    private static ByteBuffer holdable(SegmentView segment, BatchCursor cursor) throws IOException {
-        ByteBuffer batch = cursor.batchBytes();
+    /** The log may have taken the batch from a leader, which does not check its records (safety rule X2). */
+    private static boolean visit(SegmentView segment, ByteBuffer bytes, boolean isLast, Visitor visitor)
+            throws IOException {
         try {
-            ClaimedSizes.checkHeld(batch);
-            return batch;
-        } catch (RuntimeException refused) {
+            if (BatchHeader.isControl(bytes, 0)) {
+                ClaimedSizes.checkHeld(bytes);
+            }
+            return visitor.visit(
+                    bytes, MemoryRecords.readableRecords(bytes.duplicate()).firstBatch(), isLast);
+        } catch (KafkaException refused) {
             // Without the cause: a decompressor's IOException would count against the disk.
             throw new StorageException(segment.segment().log().path() + ": cannot compact offset "
-                    + BatchHeader.baseOffset(batch, 0) + ": " + refused.getMessage());
+                    + BatchHeader.baseOffset(bytes, 0) + ": " + refused.getMessage());
         }
     }
 }

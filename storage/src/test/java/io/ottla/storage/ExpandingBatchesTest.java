@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.disk.StorageException;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.junit.jupiter.api.Test;
@@ -46,43 +46,42 @@ class ExpandingBatchesTest extends LogFixture {
 
     @ParameterizedTest
     @EnumSource(Shape.class)
-    void aCompactedTopicRefusesWhatItsCompactionCouldNotHold(Shape shape) throws IOException {
-        configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
-
-        AppendResult.Rejected rejected = Fixture.reject(log, shape.batch());
-
-        assertThat(rejected.reason()).isEqualTo(Rejection.MESSAGE_TOO_LARGE);
-        assertThat(rejected.message()).contains("compaction", "heap");
-    }
-
-    @ParameterizedTest
-    @EnumSource(Shape.class)
-    void aLogThatHoldsOneOpensAndIsServedAndOnlyItsCompactionFails(Shape shape) throws IOException {
-        MemoryRecords batch = shape.batch();
-        Fixture.append(log, batch);
-        roll();
-        log.updateConfig(CompactionRig.COMPACTED);
-        reopen();
-        commitAll();
-
-        assertThatThrownBy(() -> CompactionRig.compact(log, NOW))
-                .isInstanceOf(StorageException.class)
-                .hasMessageContainingAll("offset 0", "heap")
-                .matches(failure -> !directory.isFailedBy(failure));
-        assertThat(Fixture.bytes(log.view())).isEqualTo(batch.buffer());
-    }
-
-    @Test
-    void aBatchThatFitsItsShareOfTheHeapIsCompacted() throws IOException {
+    void aCompactedTopicTakesThemAndKeepsTheLastRecordOfTheKey(Shape shape) throws IOException {
         log.updateConfig(
                 CompactionRig.COMPACTED.toBuilder().segmentBytes(1 << 20).build());
-        Fixture.append(log, zeros(100, 1, 900_000, 0));
+        MemoryRecords batch = shape.batch();
+        Fixture.append(log, batch);
+        Fixture.append(log, batch);
+        long end = 2L * shape.sizes[0];
         roll();
         commitAll();
 
         CompactionRig.compact(log, NOW);
 
-        assertThat(Fixture.readOnce(log.view(), 0, 1)).singleElement().matches(record -> record.offset() == 99);
+        ByteBuffer kept = Fixture.bytes(log.view());
+        assertThat(BatchHeader.sizeInBytes(kept, 0)).isEqualTo(kept.remaining());
+        try (StoredRecords records = new StoredRecords(BufferSupplier.NO_CACHING, Long.MAX_VALUE).open(kept)) {
+            assertThat(records.next()).isTrue();
+            assertThat(records.offset()).isEqualTo(end - 1);
+            assertThat(records.next()).isFalse();
+        }
+    }
+
+    @Test
+    void aRecordBeyondTheTopicsLimitIsServedAndOnlyItsCompactionFails() throws IOException {
+        MemoryRecords batch = zeros(1, 1, 20_000_000, 0);
+        Fixture.append(log, batch);
+        roll();
+        log.updateConfig(CompactionRig.COMPACTED.toBuilder()
+                .maxDecompressedBytes(16 << 20)
+                .build());
+        commitAll();
+
+        assertThatThrownBy(() -> CompactionRig.compact(log, NOW))
+                .isInstanceOf(StorageException.class)
+                .hasMessageContainingAll("offset 0", "max.decompressed.message.bytes")
+                .matches(failure -> !directory.isFailedBy(failure));
+        assertThat(Fixture.bytes(log.view())).isEqualTo(batch.buffer());
     }
 
     @Test

@@ -35,6 +35,7 @@ public final class BatchHeader {
     private static final int TIMESTAMP_TYPE_BIT = 0x08;
     private static final int TRANSACTIONAL_BIT = 0x10;
     private static final int CONTROL_BIT = 0x20;
+    private static final int DELETE_HORIZON_BIT = 0x40;
     private static final int COMPRESSION_BITS = 0x07;
 
     private BatchHeader() {}
@@ -87,6 +88,11 @@ public final class BatchHeader {
     /** Whether it holds a marker instead of records. */
     public static boolean isControl(ByteBuffer buffer, int at) {
         return (attributes(buffer, at) & CONTROL_BIT) != 0;
+    }
+
+    /** Whether its base timestamp is the time from which compaction drops its tombstones or its marker. */
+    static boolean hasDeleteHorizon(ByteBuffer buffer, int at) {
+        return (attributes(buffer, at) & DELETE_HORIZON_BIT) != 0;
     }
 
     /** Offset of the last record minus {@link #baseOffset}. */
@@ -148,6 +154,15 @@ public final class BatchHeader {
     public static void assign(ByteBuffer buffer, int at, long baseOffset, int leaderEpoch) {
         buffer.putLong(at, baseOffset);
         buffer.putInt(at + 12, leaderEpoch);
+    }
+
+    /** Sets what the header says of records that were written anew. {@link #assignPayload} follows. */
+    static void assignRecords(
+            ByteBuffer buffer, int at, int count, long baseTimestamp, long maxTimestamp, boolean isDeleteHorizon) {
+        buffer.putShort(at + 21, (short) (attributes(buffer, at) | (isDeleteHorizon ? DELETE_HORIZON_BIT : 0)));
+        buffer.putLong(at + 27, baseTimestamp);
+        buffer.putLong(at + 35, maxTimestamp);
+        buffer.putInt(at + 57, count);
     }
 
     /** Sets the length, the codec and the checksum of a batch whose records were written anew. */

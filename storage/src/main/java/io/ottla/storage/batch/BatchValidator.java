@@ -125,9 +125,6 @@ public final class BatchValidator {
             reader.startOn(plain, config.maxDecompressedBytes());
             walk.walk(count);
         }
-        if (config.isCompacted() && !HeldSize.fits(reader.consumed(), count, walk.headers())) {
-            throw new DecompressedTooLargeException(HeldSize.tooLarge());
-        }
     }
 
     private void assignTimestamp(ByteBuffer records, int at, AppendContext context, LogConfig config) {

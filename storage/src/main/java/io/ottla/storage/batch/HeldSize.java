@@ -1,7 +1,7 @@
 package io.ottla.storage.batch;
 
 /**
- * What a batch takes on the heap when all its records are held as objects, as compaction holds them (safety rule X1). A compressed
+ * What a batch takes on the heap when all its records are held as objects, as the reader of a marker holds them (safety rule X1). A compressed
  * batch of a few KB can hold gigabytes.
  */
 final class HeldSize {
@@ -13,15 +13,13 @@ final class HeldSize {
 
     private HeldSize() {}
 
-    /** Whether compaction may hold these records. Those of an uncompressed batch share its bytes, so they decompress to 0. */
+    /** Whether a node may hold these records. Those of an uncompressed batch share its bytes, so they decompress to 0. */
     static boolean fits(long decompressedBytes, long records, long headers) {
         return decompressedBytes + records * RECORD_BYTES + headers * HEADER_BYTES <= LIMIT_BYTES;
     }
 
-    /** The cause and the remedy for a batch that does not fit. */
+    /** The cause for a batch that does not fit. */
     static String tooLarge() {
-        return "the batch's records take more than " + LIMIT_BYTES
-                + " bytes when decompressed, which is all that compaction may hold"
-                + " with this node's heap: send smaller batches, or raise the heap";
+        return "the batch's records take more than " + LIMIT_BYTES + " bytes when decompressed";
     }
 }

@@ -127,6 +127,26 @@ final class RecordReader {
         at += left;
     }
 
+    /** Passes so many bytes on, a window at a time. */
+    void copy(int bytes, Sink sink) throws IOException {
+        int left = bytes;
+        while (left > 0) {
+            copyBytes = left >= LARGE_VALUE_BYTES ? WINDOW_BYTES : copyBytes;
+            if (atEnd()) {
+                throw new EOFException("the batch ends within a record");
+            }
+            int piece = Math.min(left, limit - at);
+            sink.write(window, at, piece);
+            at += piece;
+            left -= piece;
+        }
+    }
+
+    /** Takes bytes that are valid until it returns. */
+    interface Sink {
+        void write(byte[] bytes, int from, int length) throws IOException;
+    }
+
     /** Passes bytes of a plain buffer by without copying them into the window. */
     private int skipInBuffer(int bytes) {
         if (buffer == null) {

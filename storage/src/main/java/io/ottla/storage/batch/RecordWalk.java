@@ -32,7 +32,6 @@ final class RecordWalk {
 
     private long maxTimestamp;
     private boolean before1970;
-    private long headers;
     private Rejection worst = Rejection.INVALID_RECORD;
     private final List<RecordError> errors = new ArrayList<>();
 
@@ -50,7 +49,6 @@ final class RecordWalk {
         latestMs = saturatedAdd(nowMs, config.timestampAfterMaxMs());
         maxTimestamp = BatchHeader.NONE;
         before1970 = false;
-        headers = 0;
         worst = Rejection.INVALID_RECORD;
         errors.clear();
     }
@@ -92,11 +90,6 @@ final class RecordWalk {
     /** Whether a record has a negative time other than -1, which stands for none. */
     boolean hasTimeBefore1970() {
         return before1970;
-    }
-
-    /** How many headers the records of a compressed batch have. */
-    long headers() {
-        return headers;
     }
 
     /** The records that broke a rule; at most 10,000 are listed. */
@@ -141,7 +134,6 @@ final class RecordWalk {
         if (count < 0) {
             throw new MalformedRecordException("record " + recordIndex + " has " + count + " headers");
         }
-        headers += count;
         for (int header = 0; header < count; header++) {
             int keyLength = reader.readVarint();
             if (keyLength < 0) {

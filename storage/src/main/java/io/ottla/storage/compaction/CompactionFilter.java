@@ -1,12 +1,13 @@
 package io.ottla.storage.compaction;
 
+import io.ottla.storage.batch.BatchRewrite;
+import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.producer.LastOfProducer;
+import java.nio.ByteBuffer;
 import java.util.Map;
-import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter;
-import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetention;
-import org.apache.kafka.common.record.internal.MemoryRecords.RecordFilter.BatchRetentionResult;
-import org.apache.kafka.common.record.internal.Record;
+import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /**
  * Decides record by record what a compacted log keeps (KIP-534 for tombstones and markers). A tombstone, and a marker whose transaction has no record
@@ -14,13 +15,14 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  *
  * <p>An emptied batch stays, as its header alone, where it is the last of a segment or of an active producer. Batches come in the order of the log.
  */
-public final class CompactionFilter extends RecordFilter {
+public final class CompactionFilter {
+    private final long nowMs;
+    private final long deleteRetentionMs;
     private final OffsetMap map;
     private final TransactionTracker transactions;
     private final Map<Long, LastOfProducer> producers;
     private final boolean expires;
     private boolean lastOfSegment;
-    private boolean discardRecords;
     private long recordsRead;
     private long recordsWithoutKey;
 
@@ -36,7 +38,8 @@ public final class CompactionFilter extends RecordFilter {
             OffsetMap map,
             TransactionTracker transactions,
             Map<Long, LastOfProducer> producers) {
-        super(nowMs, deleteRetentionMs);
+        this.nowMs = nowMs;
+        this.deleteRetentionMs = deleteRetentionMs;
         this.expires = expires;
         this.map = map;
         this.transactions = transactions;
@@ -58,23 +61,31 @@ public final class CompactionFilter extends RecordFilter {
         return recordsWithoutKey;
     }
 
-    @Override
-    protected BatchRetentionResult checkBatchRetention(RecordBatch batch) {
+    /** Writes what is kept of the next batch, whose bytes the buffer holds from index 0. */
+    public void filter(RecordBatch batch, ByteBuffer bytes, StoredRecords records, ByteBufferOutputStream out) {
         boolean obsolete = transactions.isObsolete(batch);
-        discardRecords = obsolete && (!batch.isControlBatch() || isBeyondHorizon(batch));
-        boolean keep = lastOfSegment || isLastOfProducer(batch);
-        BatchRetention emptied = keep
-                ? BatchRetention.RETAIN_EMPTY
-                : discardRecords ? BatchRetention.DELETE : BatchRetention.DELETE_EMPTY;
-        return new BatchRetentionResult(emptied, obsolete && batch.isControlBatch());
+        if (obsolete && (!batch.isControlBatch() || isBeyondHorizon(batch))) {
+            keepHeader(batch, out);
+            return;
+        }
+        BatchRewrite rewrite = new BatchRewrite(records, bytes, record -> keeps(batch, record));
+        if (rewrite.isEmpty()) {
+            keepHeader(batch, out);
+        } else if (batch.deleteHorizonMs().isEmpty() && (obsolete || rewrite.keepsTombstone())) {
+            rewrite.write(OptionalLong.of(nowMs + deleteRetentionMs), out);
+        } else {
+            rewrite.write(batch.deleteHorizonMs(), out);
+        }
     }
 
-    @Override
-    protected boolean shouldRetainRecord(RecordBatch batch, Record record) {
-        recordsRead++;
-        if (discardRecords) {
-            return false;
+    private void keepHeader(RecordBatch emptied, ByteBufferOutputStream out) {
+        if (lastOfSegment || isLastOfProducer(emptied)) {
+            BatchRewrite.writeEmpty(emptied, out);
         }
+    }
+
+    private boolean keeps(RecordBatch batch, StoredRecords record) {
+        recordsRead++;
         if (batch.isControlBatch() || record.offset() > map.latestOffset()) {
             return true;
         }
@@ -91,6 +102,6 @@ public final class CompactionFilter extends RecordFilter {
     }
 
     private boolean isBeyondHorizon(RecordBatch batch) {
-        return expires && batch.deleteHorizonMs().orElse(Long.MAX_VALUE) <= currentTime;
+        return expires && batch.deleteHorizonMs().orElse(Long.MAX_VALUE) <= nowMs;
     }
 }
