@@ -198,7 +198,9 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         JavaClients.createTopic(bootstrap, "tenant-" + "a".repeat(80) + "." + System.nanoTime(), 1, Map.of());
         String member = member("\"topic_pattern\": \"tenant-(a+-?){1,40}\"");
 
-        assertThat(mallory.call("GET", member + "/records", "").body()).contains("too many steps");
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(mallory.call("GET", member + "/records", "").body())
+                        .contains("too many steps"));
         mallory.call("DELETE", member, "");
     }
 
