@@ -23,11 +23,25 @@ public final class PartitionMetadataFile {
 
     private PartitionMetadataFile() {}
 
-    /** Writes the file of a new folder; torn by a crash, it is that of an empty log, which is then deleted. */
+    /** Writes the file of a new folder; it is forced with the first flush. */
     public static void write(Disk disk, Path partitionDirectory, Uuid topicId) throws IOException {
         String content = VERSION_LINE + "\n" + TOPIC_ID_KEY + topicId + "\n";
         try (FileChannel channel = disk.open(partitionDirectory.resolve(NAME), Disk.Mode.CREATE)) {
             Io.writeFully(channel, ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8)), 0);
+        }
+    }
+
+    /** Whether the file holds only the start of its text, as when the power failed before it was forced. Zeros may follow. */
+    public static boolean isTorn(Disk disk, Path partitionDirectory) throws IOException {
+        try {
+            String text = StandardCharsets.UTF_8
+                    .decode(Io.readFile(disk, partitionDirectory.resolve(NAME)))
+                    .toString()
+                    .replace("\0", "");
+            String start = VERSION_LINE + "\n" + TOPIC_ID_KEY;
+            return start.startsWith(text) || (text.startsWith(start) && !text.endsWith("\n"));
+        } catch (NoSuchFileException missing) {
+            return false;
         }
     }
 

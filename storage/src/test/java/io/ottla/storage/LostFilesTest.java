@@ -19,9 +19,12 @@ class LostFilesTest extends LogFixture {
         "false, false, '', true",
         "true, false, '', false",
         "false, true, '', false",
+        "false, false, 'version: 0\ntopic_id: 5L6g', true",
+        "false, false, 'version: 0\ntopic_id: 5L6g\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0', true",
+        "false, false, 'version: 0\ntopic_id: 5L6g3nShT-eMCtK--X86s!\n', false",
         "false, false, damaged, false"
     })
-    void onlyEmptyMetadataAfterACrashBeforeTheFirstFlushIsHarmless(
+    void onlyTornMetadataAfterACrashBeforeTheFirstFlushIsHarmless(
             boolean clean, boolean flushed, String metadata, boolean harmless) {
         appendMany(log, 2);
         if (flushed) {

@@ -73,7 +73,7 @@ final class FolderScan {
         if (topicId.isEmpty()) {
             if (!cleanBefore
                     && context.checkpoints().recoveryPoint(partition.get()) == 0
-                    && hasEmptyMetadataFile(folder)) {
+                    && PartitionMetadataFile.isTorn(context.disk(), folder)) {
                 neverFlushed.add(partition.get());
             }
             LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
@@ -85,11 +85,6 @@ final class FolderScan {
         }
         context.checkpoints().forget(partition.get());
         directory.strays().keep(partition.get(), folder);
-    }
-
-    private boolean hasEmptyMetadataFile(Path folder) throws IOException {
-        return context.disk().list(folder).stream()
-                .anyMatch(entry -> entry.name().equals(PartitionMetadataFile.NAME) && entry.bytes() == 0);
     }
 
     /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */

@@ -133,7 +133,7 @@ public final class LogDirectory implements AutoCloseable {
         return List.copyOf(found.values());
     }
 
-    /** The partitions whose folders a power failure emptied before their first flush. They were removed when this was opened. */
+    /** The partitions whose {@code partition.metadata} a power failure tore before their first flush. They were set aside when this was opened. */
     public Set<TopicPartition> neverFlushed() {
         return neverFlushed;
     }
