@@ -25,6 +25,11 @@ public interface BrokerDirectory {
         return false;
     }
 
+    /** Whether a partition has no leader and waits for this broker, whose log is known to be complete or which led last. */
+    default boolean isAwaited(int brokerId) {
+        return false;
+    }
+
     /**
      * A registered broker.
      *

@@ -38,6 +38,7 @@ final class Downing {
     private final Set<NodeAddress> probing = new HashSet<>();
     private final Set<MemberAt> downed = new HashSet<>();
     private final PairPatience patience = new PairPatience();
+    private final PairPatience controllerPatience = new PairPatience();
     private final Dependants dependants;
     private final Reconnects reconnects;
     private final Consumer<MemberAt> onQuarantine;
@@ -161,14 +162,33 @@ final class Downing {
                 ask(one);
             }
         }
-        core.outcome()
-                .links()
-                .update(
-                        cases.values().stream()
-                                .filter(one -> one.missedByMe && one.reachedByOthers)
-                                .map(one -> one.facts.subject().address())
-                                .collect(Collectors.toSet()),
-                        Uptime.ms());
+        Set<NodeAddress> cutOff = cases.values().stream()
+                .filter(one -> one.missedByMe && one.reachedByOthers)
+                .map(one -> one.facts.subject().address())
+                .collect(Collectors.toSet());
+        core.outcome().links().update(cutOff, Uptime.ms());
+        handOverIfAwaited(cutOff, now);
+    }
+
+    /**
+     * A broker that cannot reach the controller stays fenced. If partitions wait for it, the controller moves to the next node, which may
+     * reach it (safety rule M11).
+     */
+    private void handOverIfAwaited(Set<NodeAddress> cutOff, long nowMs) {
+        Member self = core.cluster().selfMember();
+        Optional<BrokerDirectory.Entry> awaited = cutOff.stream()
+                .filter(any -> dependants.controller().filter(self::equals).isPresent())
+                .flatMap(address -> brokerAt(address).stream())
+                .filter(broker -> !broker.live() && core.directory().isAwaited(broker.id()))
+                .findFirst();
+        if (controllerPatience.isOver(awaited.isPresent(), nowMs)) {
+            core.context()
+                    .getLog()
+                    .warn(
+                            "partitions wait for broker {}, which only other nodes reach; restarting this node, so that another one runs the controller",
+                            awaited.orElseThrow().id());
+            core.cluster().manager().tell(new Down(self.address()));
+        }
     }
 
     private void probe(NodeAddress control, Optional<NodeAddress> kafka) {

@@ -34,6 +34,14 @@ final class KnownAddresses implements BrokerDirectory {
     }
 
     @Override
+    public boolean isAwaited(int brokerId) {
+        return metadata.image().topics().all().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> !partition.hasLeader()
+                        && (partition.elr().contains(brokerId) || partition.lastKnownLeader() == brokerId));
+    }
+
+    @Override
     public Collection<Entry> brokers() {
         return metadata.image().nodes().values().stream()
                 .map(broker -> new Entry(

@@ -44,6 +44,7 @@ enum Act {
     CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),
     CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
     CUT_PAIR(lasting(NetworkActs::cutPair), Need.NETWORK),
+    CUT_LAST_COPY(scripted(NetworkActs::cutLastCopyFromController), Need.NETWORK),
     RESTART_BRIDGE(scripted(NetworkActs::cutPairAndRestartBridge), Need.NETWORK),
     CUT_FROM_CONTROLLER(lasting(NetworkActs::cutFromController), Need.NETWORK),
     CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK, Need.PLAINTEXT),

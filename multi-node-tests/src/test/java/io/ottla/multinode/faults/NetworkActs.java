@@ -106,6 +106,25 @@ final class NetworkActs {
         return new Fault(() -> scene.awaitWarning(scene.nodes(), "no_controller|too_few_voters"), act::heal);
     }
 
+    /** That node has the last copy of a partition. The controller moves to a node that reaches it. */
+    static void cutLastCopyFromController(Scene scene, int victim) {
+        int controller = scene.controller();
+        int holder = victim == controller ? scene.anyOf(scene.others(victim)) : victim;
+        SoleReplica sole = SoleReplica.on(scene, holder);
+        NetworkActs act = new NetworkActs(scene, victim);
+        act.cutLink(controller, holder);
+        scene.watch().await("another controller, beside which node " + holder + " leads", () -> {
+            int bridge = scene.others(controller).stream()
+                    .filter(node -> node != holder)
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(scene.cluster().controller()).isNotEqualTo(controller);
+            assertThat(scene.cluster().seenBy(bridge).leader(sole.partition())).isEqualTo(holder);
+        });
+        act.heal();
+        sole.assertKept();
+    }
+
     /** A firewall stops replication and transactions between a node and the others. Its heartbeats pass. */
     static Fault cutKafkaPort(Scene scene, int victim) {
         NetworkActs act = new NetworkActs(scene, victim);

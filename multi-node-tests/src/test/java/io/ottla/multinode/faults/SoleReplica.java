@@ -38,6 +38,10 @@ final class SoleReplica {
         return sole;
     }
 
+    TopicPartition partition() {
+        return partition;
+    }
+
     /** The folder of its log. */
     Path folder() {
         return scene.node(node).folderOf(partition).orElseThrow();

@@ -4,7 +4,7 @@ import io.ottla.actors.time.Backoff;
 
 /**
  * Limits how long two mutually unreachable members can block a join, leave or hand-over (safety rule M3). The younger
- * is downed after 10 s; the wait doubles the next time.
+ * is downed after 10 s, and so is a controller that keeps the other from leading; the wait doubles the next time.
  *
  * <p>Not thread-safe. Times are milliseconds of a clock that never goes back.
  */
@@ -19,9 +19,9 @@ public final class PairPatience {
     private long patienceMs = FIRST_MS;
 
     /**
-     * Whether the younger of the pair has to go now.
+     * Whether one of the pair has to go now.
      *
-     * @param othersWait whether a member is joining or leaving while the two lack each other
+     * @param othersWait whether a member or a partition waits while the two lack each other
      */
     public boolean isOver(boolean othersWait, long nowMs) {
         if (!othersWait) {
