@@ -109,8 +109,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
         MemberService service = members();
-        Queues leasing = new Queues(kafka.settings());
-        queues = leasing;
+        Queues leasing = queues();
         Acknowledgements acknowledgements = new Acknowledgements(leasing, kafka.settings(), system);
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);
         BiFunction<KafkaClients, Rights, List<Endpoint>> table = (acting, rights) -> {
@@ -139,9 +138,16 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     /** The group members. Those of an earlier run exist before the first request. */
     synchronized MemberService members() {
         if (members == null) {
-            members = new MemberService(settings.get(), system);
+            members = new MemberService(settings.get(), queues(), system);
         }
         return members;
+    }
+
+    private synchronized Queues queues() {
+        if (queues == null) {
+            queues = new Queues(settings.get());
+        }
+        return queues;
     }
 
     /** Whether it can serve: it is not ready while its cluster does not answer. */

@@ -13,8 +13,6 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
-import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -104,13 +102,6 @@ public final class ClusterClients implements AutoCloseable {
         Consumer<byte[], byte[]> consumer =
                 new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer());
         return tracked(Consumer.class, consumer, consumer::wakeup);
-    }
-
-    /** A member of a share group (KIP-932). */
-    public ShareConsumer<byte[], byte[]> shareConsumer(String clientId, Map<String, ?> settings) {
-        ShareConsumer<byte[], byte[]> consumer = new KafkaShareConsumer<>(
-                config(clientId, settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        return tracked(ShareConsumer.class, consumer, consumer::wakeup);
     }
 
     /** Connections for requests that the public clients cannot send. Their user closes them. */

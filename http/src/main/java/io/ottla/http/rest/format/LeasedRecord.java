@@ -4,6 +4,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /** A record of a queue, which is told with the receipt and the duration of its lease. */
 public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
+    private final ConsumerRecord<byte[], byte[]> plain;
     private final String receipt;
     private final int leaseMs;
 
@@ -22,8 +23,14 @@ public final class LeasedRecord extends ConsumerRecord<byte[], byte[]> {
                 record.headers(),
                 record.leaderEpoch(),
                 record.deliveryCount());
+        this.plain = record;
         this.receipt = receipt;
         this.leaseMs = leaseMs;
+    }
+
+    /** The record without its lease. */
+    public ConsumerRecord<byte[], byte[]> plain() {
+        return plain;
     }
 
     /** What acknowledges the record. */

@@ -9,6 +9,7 @@ import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.stream.StreamAnswer;
 import io.ottla.web.Futures;
@@ -50,8 +51,8 @@ public final class MemberService implements AutoCloseable {
             Call call, MemberId id, ByteString body, boolean isRead, Supplier<CompletionStage<HttpResponse>> here) {}
 
     /** A service without members; it connects with the first call. */
-    public MemberService(RestSettings settings, ActorSystem<?> system) {
-        this.ownership = new Ownership(settings, system);
+    public MemberService(RestSettings settings, Queues queues, ActorSystem<?> system) {
+        this.ownership = new Ownership(settings, queues, system);
         this.members = ownership.members();
         PeerClient client = new PeerClient(system, settings.peers(), settings.tls());
         this.forwarder = new Forwarder(client);

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.Shares;
@@ -28,6 +29,7 @@ final class Members implements AutoCloseable {
     private static final long STOP_SECONDS = 5;
 
     private final RestSettings settings;
+    private final Queues queues;
     private final ActorSystem<?> system;
     private final Consumer<MemberId> unused;
     private final Map<MemberId, Running> running = new HashMap<>();
@@ -40,8 +42,9 @@ final class Members implements AutoCloseable {
      *
      * @param unused told of each that has ended because nobody used it
      */
-    Members(RestSettings settings, ActorSystem<?> system, Consumer<MemberId> unused) {
+    Members(RestSettings settings, Queues queues, ActorSystem<?> system, Consumer<MemberId> unused) {
         this.settings = settings;
+        this.queues = queues;
         this.system = system;
         this.unused = unused;
     }
@@ -131,7 +134,7 @@ final class Members implements AutoCloseable {
 
     private GroupClient client(MemberDescriptor descriptor) {
         return descriptor.settings().isShare()
-                ? new ShareMember(settings, descriptor)
+                ? new ShareMember(settings, queues, descriptor)
                 : new MemberConsumer(settings, descriptor);
     }
 

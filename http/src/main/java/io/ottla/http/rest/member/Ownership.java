@@ -7,6 +7,7 @@ import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberSettings;
 import io.ottla.http.rest.member.state.MemberTable;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.Futures;
 import java.time.Duration;
@@ -38,12 +39,12 @@ final class Ownership implements AutoCloseable {
 
     private @Nullable Cancellable renewal;
 
-    Ownership(RestSettings settings, ActorSystem<?> system) {
+    Ownership(RestSettings settings, Queues queues, ActorSystem<?> system) {
         this.ownId = settings.peers().ownId();
         this.timeout = settings.instanceTimeout();
         this.system = system;
         this.directory = new MemberDirectory(settings, system.executionContext(), this::changed);
-        this.members = new Members(settings, system, this::removeUnused);
+        this.members = new Members(settings, queues, system, this::removeUnused);
     }
 
     Members members() {

@@ -1,8 +1,12 @@
 package io.ottla.http.rest.member;
 
+import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
+import io.ottla.http.rest.queue.NamedMember;
+import io.ottla.http.rest.queue.NamedMember.Held;
+import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
@@ -10,11 +14,11 @@ import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -22,10 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.ShareConsumer;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A share group member (KIP-932) with its acquired, unacknowledged records. It redelivers them until the client
@@ -33,26 +34,26 @@ import org.jspecify.annotations.Nullable;
  * member. Used by one thread.
  */
 public final class ShareMember implements GroupClient {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-    private static final int DEFAULT_LOCK_MS = 30_000;
-
-    private final RestSettings settings;
+    private final NamedMember leases;
     private final ReadMemory.Account memory;
     private final MemberDescriptor descriptor;
-    private final Map<Place, ConsumerRecord<byte[], byte[]>> held = new LinkedHashMap<>();
+    private final Map<Place, Held> held = new LinkedHashMap<>();
     /** Those of them that its client was given. */
     private final Set<Place> given = new LinkedHashSet<>();
 
-    private @Nullable ShareConsumer<byte[], byte[]> consumer;
-    private long acquiredNanos;
     private long acquisition;
     private long expiredAcquisition;
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
-    ShareMember(RestSettings settings, MemberDescriptor descriptor) {
+    ShareMember(RestSettings settings, Queues queues, MemberDescriptor descriptor) {
         this.memory = settings.readMemory().account(Caller.principal(descriptor.creator()));
-        this.settings = settings;
+        this.leases = new NamedMember(
+                queues,
+                settings,
+                descriptor.creator(),
+                descriptor.id().group(),
+                descriptor.id().name(),
+                descriptor.interest() instanceof Interest.Topics wanted ? wanted.topics() : List.of());
         this.descriptor = descriptor;
     }
 
@@ -85,7 +86,7 @@ public final class ShareMember implements GroupClient {
      * @param maxRecords never more than these
      */
     public List<ConsumerRecord<byte[], byte[]>> read(Duration wait, int maxRecords) {
-        giveBackWhatIsLocked();
+        dropExpired();
         acquire(wait);
         return give(maxRecords);
     }
@@ -99,7 +100,7 @@ public final class ShareMember implements GroupClient {
      * @return empty if the locks of what the reader has seen have expired; its client may hang, and must get no more (G5)
      */
     public Optional<Holding> readBehind(long seen, Duration wait, long maxRecords) {
-        giveBackWhatIsLocked();
+        dropExpired();
         if (seen > 0 && expiredAcquisition >= seen) {
             return Optional.empty();
         }
@@ -120,38 +121,34 @@ public final class ShareMember implements GroupClient {
             given.forEach(place -> all.put(place, AcknowledgeType.ACCEPT));
         }
         requireHeld(all.keySet());
+        Map<LeasedRecord, AcknowledgeType> said = new LinkedHashMap<>();
         all.forEach((place, type) -> {
             given.remove(place);
-            ConsumerRecord<byte[], byte[]> record = held.remove(place);
-            if (record != null) {
-                consumer().acknowledge(record, type);
-            }
+            said.put(Objects.requireNonNull(held.remove(place)).record(), type);
         });
-        Map<TopicPartition, String> failures = commit();
+        Map<TopicPartition, String> failures = leases.acknowledge(said);
         if (held.isEmpty()) {
             letGo();
         }
         return failures;
     }
 
-    /** The client's own threads do it. */
+    /** The threads of its leases do it. */
     @Override
     public void stayInGroup() {}
 
     /** What it holds goes back to the cluster. */
     @Override
     public void close(boolean leave) {
-        ShareConsumer<byte[], byte[]> open = consumer;
-        consumer = null;
         letGo();
-        if (open != null) {
-            open.close(CLOSE_TIMEOUT);
-        }
+        leases.close();
     }
 
     private List<ConsumerRecord<byte[], byte[]>> give(long maxRecords) {
-        List<ConsumerRecord<byte[], byte[]>> records =
-                held.values().stream().limit(maxRecords).toList();
+        List<ConsumerRecord<byte[], byte[]>> records = held.values().stream()
+                .limit(maxRecords)
+                .map(one -> one.record().plain())
+                .toList();
         records.forEach(record -> given.add(Place.of(record)));
         return records;
     }
@@ -160,9 +157,12 @@ public final class ShareMember implements GroupClient {
         if (held.isEmpty() && !memory.tryHold(0)) {
             LockSupport.parkNanos(wait.toNanos());
         } else if (held.isEmpty()) {
-            consumer().poll(wait).forEach(record -> held.put(Place.of(record), record));
-            memory.set(2 * held.values().stream().mapToLong(RecordSize::total).sum());
-            acquiredNanos = System.nanoTime();
+            leases.lease(wait).forEach(one -> held.put(Place.of(one.record()), one));
+            memory.set(2
+                    * held.values().stream()
+                            .map(Held::record)
+                            .mapToLong(RecordSize::total)
+                            .sum());
             if (!held.isEmpty()) {
                 acquisition++;
                 settled = new CompletableFuture<>();
@@ -189,47 +189,11 @@ public final class ShareMember implements GroupClient {
         }
     }
 
-    /** The consumer reads on only when it has been told of everything; of these the cluster does not listen any more. */
-    private void giveBackWhatIsLocked() {
-        long lockMillis = consumer().acquisitionLockTimeoutMs().orElse(DEFAULT_LOCK_MS);
-        if (!held.isEmpty()
-                && System.nanoTime() - acquiredNanos
-                        > Duration.ofMillis(lockMillis).toNanos()) {
-            held.values().forEach(record -> consumer().acknowledge(record, AcknowledgeType.RELEASE));
+    /** The cluster delivers them again. */
+    private void dropExpired() {
+        if (held.values().stream().anyMatch(Held::isOver)) {
             expiredAcquisition = acquisition;
             letGo();
-            commit();
         }
-    }
-
-    private Map<TopicPartition, String> commit() {
-        Map<TopicPartition, String> failures = new HashMap<>();
-        consumer()
-                .commitSync(TIMEOUT)
-                .forEach((partition, failure) -> failure.map(KafkaException::getMessage)
-                        .ifPresent(message -> failures.put(partition.topicPartition(), message)));
-        return failures;
-    }
-
-    private ShareConsumer<byte[], byte[]> consumer() {
-        ShareConsumer<byte[], byte[]> open = consumer;
-        if (open == null) {
-            open = settings.clients()
-                    .as(descriptor.creator())
-                    .shareConsumer(descriptor.id().name(), config());
-            consumer = open;
-            if (descriptor.interest() instanceof Interest.Topics wanted) {
-                open.subscribe(wanted.topics());
-            }
-        }
-        return open;
-    }
-
-    private Map<String, Object> config() {
-        Map<String, Object> config = new HashMap<>();
-        config.put("group.id", descriptor.id().group());
-        config.put("share.acknowledgement.mode", "explicit");
-        config.put("fetch.max.bytes", MemberFetcher.FETCH_MAX_BYTES);
-        return config;
     }
 }

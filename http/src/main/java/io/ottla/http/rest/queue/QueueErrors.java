@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 /** The errors of calls to queues. */
 public final class QueueErrors {
     static final int BAD_RECEIPT = 40010;
+    static final int NO_TOPIC = 40403;
     static final int UNAVAILABLE = 50302;
     static final int TOO_MANY = 42901;
 
     private static final int BAD_REQUEST = 40002;
     private static final int FORBIDDEN = 40301;
-    private static final int NO_TOPIC = 40403;
     private static final int LEASE_OVER = 40903;
 
     private QueueErrors() {}

@@ -9,6 +9,7 @@ import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The member of a share group through which this node serves one user's workers on one topic. It runs on its own thread. It leaves the group
- * when no worker has waited for some seconds, and ends when its last lease has ended too.
+ * when no worker has waited for some seconds, and ends when its last lease has ended too. A named member stays until it is stopped.
  */
 final class QueueMember implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(QueueMember.class);
@@ -28,6 +29,7 @@ final class QueueMember implements Runnable {
 
     final QueueId queue;
     final long id;
+    final CompletableFuture<Void> whenLeft = new CompletableFuture<>();
 
     private final RestSettings settings;
     private final Consumer<QueueMember> whenEnded;
@@ -97,8 +99,9 @@ final class QueueMember implements Runnable {
     @Override
     public void run() {
         HttpError last = QueueErrors.stopping();
-        try (BrokerConnections connections =
-                settings.clients().as(queue.principal()).connections(CLIENT_ID)) {
+        try (BrokerConnections connections = settings.clients()
+                .as(queue.principal())
+                .connections(queue.member().orElse(CLIENT_ID))) {
             serve(new MemberContext(
                     queue, Uuid.randomUuid().toString(), connections, leases, error -> refusal = error));
         } catch (RuntimeException failure) {
@@ -113,6 +116,7 @@ final class QueueMember implements Runnable {
             runInbox();
             leaseRequests.refuseAll(last);
             whenEnded.accept(this);
+            whenLeft.complete(null);
         }
     }
 
@@ -165,7 +169,7 @@ final class QueueMember implements Runnable {
             leaseRequests.refuseAll(refusal);
             wantedUntilMs = nowMs;
         } else if (leaseRequests.size() > 0 || fetches.isServing()) {
-            wantedUntilMs = nowMs + IDLE_MS;
+            wantedUntilMs = queue.member().isPresent() ? Long.MAX_VALUE : nowMs + IDLE_MS;
         }
         if (nowMs >= wantedUntilMs) {
             fetches.releaseUntaken();

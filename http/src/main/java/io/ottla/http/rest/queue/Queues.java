@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -101,6 +102,16 @@ public final class Queues implements AutoCloseable {
             acknowledgement.refuse(QueueErrors.noLease());
         }
         return acknowledgement.result();
+    }
+
+    /** Gives the queue's leased records back, and leaves its group. */
+    synchronized CompletableFuture<Void> leave(QueueId queue) {
+        QueueMember member = byQueue.remove(queue);
+        if (member == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        member.stop();
+        return member.whenLeft;
     }
 
     /** Gives all leased records back, and leaves the groups. */
