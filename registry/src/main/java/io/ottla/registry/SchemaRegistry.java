@@ -5,6 +5,7 @@ import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
+import io.ottla.registry.state.SchemaMemory;
 import io.ottla.registry.state.SchemaReader;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
@@ -134,7 +135,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 return decision.answer();
             });
         }
-        return begun().write(image -> command.apply(view.of(image)));
+        return begun().write(image -> SchemaMemory.requireRoom(image, command.apply(view.of(image))));
     }
 
     /**

@@ -14,18 +14,29 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.StreamsGroupHeartbeatRequest;
 import org.apache.kafka.common.utils.Utils;
 
 /** What Mallory does with her own topics and groups. Each act checks its own answers, and Alice's where she needs what Mallory holds. */
@@ -45,8 +56,8 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     void prepare() {
-        for (String kind : List.of("--topic", "--group")) {
-            Ottla.at(bootstrap, "acl", "add", "--user", "mallory", "--operation", "all", "--prefixed", kind, "tenant-")
+        for (String resource : List.of("--topic=tenant-", "--group=tenant-", "--topic=subject:tenant-")) {
+            Ottla.at(bootstrap, "acl", "add", "--user", "mallory", "--operation", "all", "--prefixed", resource)
                     .output();
         }
         JavaClients.createTopic(bootstrap, TYPED, 1, Map.of());
@@ -56,32 +67,46 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
     }
 
     private void write(String topic, List<byte[]> values) {
-        JavaClients.createTopic(bootstrap, topic, 1, Map.of());
+        createOpen(topic, Map.of());
+        send(topic, values);
+        assertThat(JavaClients.ends(bootstrap, topic)).containsValue((long) values.size());
+    }
+
+    private void createOpen(String topic, Map<String, String> settings) {
+        JavaClients.createTopic(bootstrap, topic, 1, settings);
+        // This waits until the partition is open.
+        assertThat(JavaClients.ends(bootstrap, topic)).containsValue(0L);
+    }
+
+    /** Sends one batch, whose records have the same key. */
+    private void send(String topic, List<byte[]> values) {
         MemoryRecordsBuilder batch = MemoryRecords.builder(
                 ByteBuffer.allocate(1 << 20), Compression.zstd().build(), TimestampType.CREATE_TIME, 0);
         long nowMs = System.currentTimeMillis();
-        values.forEach(value -> batch.append(nowMs, null, value));
+        values.forEach(value -> batch.append(nowMs, new byte[] {'k'}, value));
         byte[] request = Requests.produce(0, topic, Utils.toArray(batch.build().buffer()));
-        // This waits until the partition is open.
-        assertThat(JavaClients.ends(bootstrap, topic)).containsValue(0L);
         try (RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
             connection.request(request);
             var unused = connection.response();
         }
-        assertThat(JavaClients.ends(bootstrap, topic)).containsValue((long) values.size());
     }
 
     Map<String, Runnable> acts() {
-        return Map.of(
-                "searches", this::searchesAtOnce,
-                "a giant record", this::readsAGiantRecordOnEveryRoute,
-                "a member", this::readsManyRecordsAsAMember,
-                "a JSON tree", this::readsAWideDocument,
-                "wide bodies", this::producesWideDocuments,
-                "stalled streams", this::opensStreamsAndReadsNothing,
-                "all members", this::takesAllMembers,
-                "a pattern", this::subscribesByAPatternThatBacktracks,
-                "quotas", this::exceedsHerQuotas);
+        Map<String, Runnable> acts = new TreeMap<>(new ExpandingSchemas(bootstrap, mallory).acts());
+        acts.put("searches", this::searchesAtOnce);
+        acts.put("a giant record", this::readsAGiantRecordOnEveryRoute);
+        acts.put("a member", this::readsManyRecordsAsAMember);
+        acts.put("queues", this::worksOnQueues);
+        acts.put("compaction", this::hasAGiantRecordCompacted);
+        acts.put("recompression", this::hasAGiantRecordRecompressed);
+        acts.put("a topology", this::joinsWithTooManyTasks);
+        acts.put("a JSON tree", this::readsAWideDocument);
+        acts.put("wide bodies", this::producesWideDocuments);
+        acts.put("stalled streams", this::opensStreamsAndReadsNothing);
+        acts.put("all members", this::takesAllMembers);
+        acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
+        acts.put("quotas", this::exceedsHerQuotas);
+        return acts;
     }
 
     private void searchesAtOnce() {
@@ -90,7 +115,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                 .limit(16)
                 .toList();
 
-        assertThat(alice.get("/console/api/topics/" + MANY + "/partitions/0/records/399")
+        assertThat(alice.get("/console/api/topics/" + MANY + "/partitions/0/records/20")
                         .at("/value/size")
                         .asInt())
                 .isEqualTo(900_000);
@@ -102,7 +127,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
     private void readsAGiantRecordOnEveryRoute() {
         JsonNode listed = mallory.get("/console/api/topics/" + GIANT + "/records?from=beginning")
                 .path("records");
-        assertThat(listed.at("/1/value/problem").asText()).contains("100000009 bytes", "at most 16 MiB");
+        assertThat(listed.at("/1/value/problem").asText()).contains("100000010 bytes", "at most 16 MiB");
         assertThat(listed.at("/2/value/text").asText()).isEqualTo("last");
         assertThat(mallory.call("GET", "/console/api/topics/" + GIANT + "/records?from=beginning&download=csv", "")
                         .statusCode())
@@ -128,7 +153,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         assertThat(records.stream().map(record -> record.at("/value/data").asText()))
                 .containsExactly("first", "", "last");
         assertThat(records.get(1).at("/value/error_code").asInt()).isEqualTo(41301);
-        assertThat(records.get(1).at("/value/size").asInt()).isEqualTo(100_000_009);
+        assertThat(records.get(1).at("/value/size").asInt()).isEqualTo(100_000_010);
     }
 
     private void readsManyRecordsAsAMember() {
@@ -140,6 +165,95 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                 .containsExactlyElementsOf(IntStream.range(0, 20).boxed().toList());
         assertThat(stream(MANY, "limit=1")).hasSize(1);
         mallory.call("DELETE", member, "");
+    }
+
+    private void worksOnQueues() {
+        String named = shareGroup() + "/members";
+        String topics = "\"topics\": [\"" + GIANT + "\", \"" + MANY + "\"]";
+        assertThat(mallory.call("POST", named, "{\"member_name\": \"m\", " + topics + "}")
+                        .statusCode())
+                .isEqualTo(201);
+        Set<String> seen = new HashSet<>();
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            mallory.get(named + "/m/records")
+                    .path("data")
+                    .forEach(record -> seen.add(record.path("topic_name").asText() + " " + record.path("offset")));
+            mallory.call("POST", named + "/m/acknowledgements", "");
+            assertThat(seen).contains(GIANT + " 0", GIANT + " 2", MANY + " 10");
+        });
+        assertThat(seen).doesNotContain(GIANT + " 1");
+        mallory.call("DELETE", named + "/m", "");
+
+        assertThat(mallory.get(shareGroup() + "/topics/" + GIANT + "/records?max_records=3&timeout_ms=30000")
+                        .findValuesAsText("offset"))
+                .containsExactly("0", "2");
+    }
+
+    /** Returns the path of a new share group that reads from the beginning. */
+    private String shareGroup() {
+        String group = "tenant-" + System.nanoTime();
+        AlterConfigOp earliest =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            JavaClients.get(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(earliest)))
+                    .all());
+        }
+        return "$C/share-groups/" + group;
+    }
+
+    private void hasAGiantRecordCompacted() {
+        String topic = "tenant-" + System.nanoTime();
+        createOpen(topic, Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "100"));
+        send(topic, List.of("first".getBytes(UTF_8), new byte[300_000_000]));
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(stream(topic, "live=false"))
+                        .extracting(record -> record.path("offset").asInt())
+                        .containsExactly(1));
+    }
+
+    private void hasAGiantRecordRecompressed() {
+        String topic = "tenant-" + System.nanoTime();
+        createOpen(topic, Map.of("compression.type", "uncompressed", "max.message.bytes", "2000000000"));
+
+        send(topic, List.of(new byte[300_000_000]));
+
+        assertThat(JavaClients.ends(bootstrap, topic)).containsValue(0L);
+    }
+
+    private void joinsWithTooManyTasks() {
+        String topic = "tenant-" + System.nanoTime();
+        JavaClients.createTopic(bootstrap, topic, 100, Map.of());
+        StreamsGroupHeartbeatRequestData join = new StreamsGroupHeartbeatRequestData()
+                .setGroupId(topic)
+                .setMemberId("m")
+                .setProcessId("p")
+                .setRebalanceTimeoutMs(30_000)
+                .setActiveTasks(List.of())
+                .setStandbyTasks(List.of())
+                .setWarmupTasks(List.of())
+                .setTopology(new StreamsGroupHeartbeatRequestData.Topology()
+                        .setSubtopologies(IntStream.range(0, 2_000)
+                                .mapToObj(id -> new StreamsGroupHeartbeatRequestData.Subtopology()
+                                        .setSubtopologyId(String.valueOf(id))
+                                        .setSourceTopics(List.of(topic)))
+                                .toList()));
+        RequestHeader header = new RequestHeader(ApiKeys.STREAMS_GROUP_HEARTBEAT, (short) 0, "raw", 0);
+        byte[] request = Utils.toArray(
+                new StreamsGroupHeartbeatRequest.Builder(join).build((short) 0).serializeWithHeader(header));
+
+        try (Admin admin = JavaClients.admin(bootstrap);
+                RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
+            // This waits until the group has a coordinator.
+            JavaClients.get(admin.listConsumerGroupOffsets(topic).all());
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                connection.request(request);
+                assertThat(AbstractResponse.parseResponse(connection.response(), header)
+                                .toString())
+                        .contains("200000 tasks, but a group may have");
+            });
+        }
     }
 
     private void readsAWideDocument() {
@@ -199,7 +313,8 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         String member = member("\"topic_pattern\": \"tenant-(a+-?){1,40}\"");
 
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(mallory.call("GET", member + "/records", "").body())
+                .untilAsserted(() -> assertThat(
+                                mallory.call("GET", member + "/records", "").body())
                         .contains("too many steps"));
         mallory.call("DELETE", member, "");
     }

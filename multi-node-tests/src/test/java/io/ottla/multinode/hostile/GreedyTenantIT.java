@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +29,8 @@ class GreedyTenantIT {
     @RegisterExtension
     static final NodeExtension NODE = NodeExtension.with(base -> SET_UP.settings(base)
             .withHeapMiB(256)
+            .with("log.cleaner.backoff.ms", "500")
+            .with("log.retention.check.interval.ms", "500")
             .with("ottla.rest.consumer.max.instances", String.valueOf(GreedyTenant.MAX_MEMBERS)));
 
     @AfterAll
@@ -44,7 +45,7 @@ class GreedyTenantIT {
                 NODE.bootstrap(), new HttpUser(SET_UP, http, "mallory"), new HttpUser(SET_UP, http, "alice"));
         JavaClients.createTopic(NODE.bootstrap(), "orders", 1, Map.of());
         tenant.prepare();
-        List<String> acts = new ArrayList<>(new TreeSet<>(tenant.acts().keySet()));
+        List<String> acts = new ArrayList<>(tenant.acts().keySet());
         Random random = new Random(SEED);
 
         try (OrdinaryUser alice = new OrdinaryUser(SET_UP, http, "orders")) {

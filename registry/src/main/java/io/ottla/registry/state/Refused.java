@@ -131,6 +131,10 @@ public final class Refused extends RuntimeException {
         return new Refused(42209, "Schema too large: the limit is " + limit + " bytes");
     }
 
+    static Refused tooLarge(String why) {
+        return new Refused(42209, why);
+    }
+
     static Refused invalidRuleSet(String why) {
         return new Refused(42210, "Invalid rule set: " + why);
     }

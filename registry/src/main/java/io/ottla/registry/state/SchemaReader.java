@@ -20,9 +20,9 @@ public final class SchemaReader {
     private static final int REFERENCES_LIMIT = 1_000;
     private static final int REFERENCES_DEPTH_LIMIT = 100;
     private static final int CACHED = 500;
-    private static final int CACHED_LENGTH_LIMIT = 64 * 1024;
 
-    private final LruCache<Key, ParsedSchema> cache = new LruCache<>(CACHED);
+    private final LruCache<Key, ParsedSchema> cache = new LruCache<>(
+            CACHED, SchemaMemory.CACHE_BYTES, (key, parsed) -> SchemaMemory.parsed(key.text(), key.references()));
 
     private record Key(SchemaType type, String text, List<NamedSchema> references, boolean strict) {}
 
@@ -44,6 +44,7 @@ public final class SchemaReader {
     public List<NamedSchema> references(RegistryImage image, SchemaVersion schema) {
         List<NamedSchema> references = new ArrayList<>();
         collect(image, schema.subject().context(), schema.content(), references, new HashSet<>(), 0);
+        SchemaMemory.requireParsable(SchemaMemory.parsed(schema.content().text(), references));
         return references;
     }
 
@@ -66,12 +67,11 @@ public final class SchemaReader {
         List<NamedSchema> references = new ArrayList<>();
         collect(image, context, content, references, new HashSet<>(), 0);
         Key key = new Key(content.type(), content.text(), references, strict);
-        return content.text().length() > CACHED_LENGTH_LIMIT
-                ? parse(content, references, strict)
-                : cache.get(key, unused -> parse(content, references, strict));
+        return cache.get(key, unused -> parse(content, references, strict));
     }
 
     private static ParsedSchema parse(SchemaContent content, List<NamedSchema> references, boolean strict) {
+        SchemaMemory.requireParsable(SchemaMemory.parsed(content.text(), references));
         try {
             return language(content.type()).parse(content.text(), references, strict);
         } catch (InvalidSchema e) {

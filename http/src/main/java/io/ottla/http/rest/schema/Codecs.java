@@ -6,6 +6,7 @@ import io.ottla.records.codec.ProtobufCodec;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.RegistryImage;
+import io.ottla.registry.state.SchemaMemory;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.LruCache;
@@ -20,7 +21,8 @@ final class Codecs {
     private static final int CACHED_CODECS = 1_000;
 
     private final SchemaRegistry registry;
-    private final LruCache<Key, DataCodec> known = new LruCache<>(CACHED_CODECS);
+    private final LruCache<Key, Known> known =
+            new LruCache<>(CACHED_CODECS, SchemaMemory.CACHE_BYTES, (key, value) -> value.bytes());
 
     Codecs(SchemaRegistry registry) {
         this.registry = registry;
@@ -29,10 +31,19 @@ final class Codecs {
     /** An import can reuse an id. A guid stays the same when a referenced version is replaced. */
     private record Key(String context, SchemaType type, int id, UUID guid) {}
 
+    private record Known(DataCodec codec, long bytes) {}
+
     /** The codec of a schema of the registry; waits for the registry unless it is known. */
     DataCodec of(SchemaVersion schema) {
         Key key = new Key(schema.subject().context(), schema.content().type(), schema.id(), schema.guid());
-        return known.get(key, unused -> RegistryFormats.ask(registry, image -> make(image, schema)));
+        return known.get(key, unused -> RegistryFormats.ask(registry, image -> known(image, schema)))
+                .codec();
+    }
+
+    private Known known(RegistryImage image, SchemaVersion schema) {
+        return new Known(
+                make(image, schema),
+                SchemaMemory.parsed(schema.content().text(), registry.schemas().references(image, schema)));
     }
 
     /** The codec of a schema that need not be registered. */

@@ -9,6 +9,7 @@ import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaContent;
+import io.ottla.registry.state.SchemaMemory;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
 import io.ottla.schemas.LruCache;
@@ -32,7 +33,11 @@ final class SchemaChoice {
     private final Codecs codecs;
     private final Lookups lookups;
     private final Registration registration;
-    private final LruCache<Field, Chosen> chosen = new LruCache<>(CACHED_CHOICES);
+    private final LruCache<Field, Chosen> chosen = new LruCache<>(
+            CACHED_CHOICES,
+            SchemaMemory.CACHE_BYTES / 2,
+            (field, choice) -> field.schema().orElse("").length()
+                    + choice.schema().content().text().length());
     private final LruCache<List<Object>, Boolean> resolvedIds = new LruCache<>(CACHED_CHOICES);
 
     SchemaChoice(SchemaRegistry registry, Codecs codecs) {
