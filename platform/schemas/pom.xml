@@ -13,6 +13,10 @@
   <description>Avro, JSON Schema and Protobuf: parsing, printing, comparing and the wire framing.</description>
   <dependencies>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>text</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

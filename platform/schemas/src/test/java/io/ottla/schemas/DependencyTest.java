@@ -17,6 +17,7 @@ class DependencyTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "io.ottla.schemas..",
+                    "io.ottla.text",
                     "java..",
                     "com.fasterxml.jackson..",
                     "com.google..",

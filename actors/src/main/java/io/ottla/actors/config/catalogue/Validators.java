@@ -1,6 +1,7 @@
 package io.ottla.actors.config.catalogue;
 
 import com.google.re2j.PatternSyntaxException;
+import io.ottla.text.RegexSize;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -74,6 +75,9 @@ final class Validators {
 
     /** A regular expression of RE2, whose time does not depend on how a caller chooses a name. */
     static void pattern(String name, Object value) {
+        RegexSize.fault(value.toString()).ifPresent(fault -> {
+            throw new ConfigException(name, value, fault);
+        });
         try {
             com.google.re2j.Pattern.compile(value.toString());
         } catch (PatternSyntaxException e) {

@@ -3,6 +3,7 @@ package io.ottla.schemas.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.ottla.text.RegexSize;
 import java.util.Map;
 
 /** Finds the schema that applies to a property name. */
@@ -32,7 +33,8 @@ final class Properties {
     /** In time linear to the name. What that engine cannot read, such as a look behind, is taken not to match. */
     private static boolean matches(String pattern, String name) {
         try {
-            return Pattern.compile(pattern).matcher(name).find();
+            return RegexSize.fault(pattern).isEmpty()
+                    && Pattern.compile(pattern).matcher(name).find();
         } catch (PatternSyntaxException e) {
             return false;
         }

@@ -13,6 +13,7 @@ import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.text.RegexSize;
 import java.util.function.Predicate;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.ListTransactionsResponseData;
@@ -64,8 +65,8 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             return response;
         }
         for (TransactionListing listing : list.transactions()) {
-            if (matches.test(listing)
-                    && cluster.access().permits(Operation.DESCRIBE, Resource.transactionalId(listing.id()))) {
+            if (cluster.access().permits(Operation.DESCRIBE, Resource.transactionalId(listing.id()))
+                    && matches.test(listing)) {
                 response.transactionStates()
                         .add(new TransactionState()
                                 .setTransactionalId(listing.id())
@@ -92,6 +93,9 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
         }
         String pattern = request.transactionalIdPattern();
         if (pattern != null && !pattern.isEmpty()) {
+            RegexSize.fault(pattern).ifPresent(fault -> {
+                throw new PatternSyntaxException(fault);
+            });
             // RE2: the time it takes is linear in the text, whatever the pattern.
             Pattern compiled = Pattern.compile(pattern);
             filter = filter.and(listing -> compiled.matches(listing.id()));

@@ -2,6 +2,7 @@ package io.ottla.coordinators.group.state.consumer;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.ottla.text.RegexSize;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -15,8 +16,11 @@ final class TopicPatterns {
     /** What is wrong with a pattern, in words. */
     static Optional<String> fault(String pattern) {
         try {
-            Pattern.compile(pattern);
-            return Optional.empty();
+            Optional<String> tooLarge = RegexSize.fault(pattern);
+            if (tooLarge.isEmpty()) {
+                Pattern.compile(pattern);
+            }
+            return tooLarge;
         } catch (PatternSyntaxException wrong) {
             return Optional.of(wrong.getDescription());
         }
