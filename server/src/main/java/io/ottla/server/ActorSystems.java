@@ -1,5 +1,6 @@
 package io.ottla.server;
 
+import akka.Done;
 import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
@@ -18,10 +19,12 @@ import io.ottla.server.lifecycle.Awaits;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.security.NodeHandshakes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -94,6 +97,27 @@ final class ActorSystems {
                             + "): choose another address with --akka HOST:PORT",
                     e);
         }
+    }
+
+    /**
+     * Completes when the system has terminated. After a fatal error in an actor it may never do so, and the node would hold its ports and
+     * its folder without serving. So this fails if the last phase of the shutdown takes too long.
+     */
+    static CompletionStage<?> whenTerminated(ActorSystem<?> system, Duration patience) {
+        CompletableFuture<Object> terminated = new CompletableFuture<>();
+        system.getWhenTerminated().thenAccept(terminated::complete);
+        Runnable giveUp = () -> terminated.completeExceptionally(
+                new IllegalStateException("the actor system does not finish its termination"));
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeActorSystemTerminate(), "patience", () -> {
+                    // Unlike a delayed task, this timer keeps nothing of a system that has terminated.
+                    var unused = terminated
+                            .copy()
+                            .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                            .whenComplete((done, late) -> giveUp.run());
+                    return CompletableFuture.completedFuture(Done.done());
+                });
+        return terminated;
     }
 
     /** Ends the actor system as a crash does: the other nodes are told nothing. */

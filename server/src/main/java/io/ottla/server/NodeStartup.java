@@ -39,6 +39,7 @@ import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.security.HttpAccess;
 import io.ottla.web.health.HealthCheck;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -188,7 +189,7 @@ final class NodeStartup {
         return new NodeRun(
                 bound(node, httpPort),
                 settings.broker(),
-                system.getWhenTerminated(),
+                ActorSystems.whenTerminated(system, Duration.ofMinutes(2)),
                 started.logins(),
                 resources,
                 crash(node, http));
