@@ -15,9 +15,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.avro.Schema;
-import org.apache.avro.SchemaCompatibility;
 
-/** An Avro schema. Avro's library decides compatibility. */
+/** An Avro schema. */
 public final class AvroSchema implements ParsedSchema {
     /** The members that mean something to Avro, in the order in which Avro writes them; others are sorted behind. */
     private static final Set<String> IN_AVROS_ORDER = Set.of(
@@ -102,17 +101,13 @@ public final class AvroSchema implements ParsedSchema {
     @Override
     public List<Incompatibility> whyItCannotRead(ParsedSchema writer) {
         Schema written = ((AvroSchema) writer).schema;
-        return SchemaCompatibility.checkReaderWriterCompatibility(schema, written)
-                .getResult()
-                .getIncompatibilities()
-                .stream()
-                .map(AvroSchema::described)
-                .toList();
+        return new AvroResolution()
+                .problems(schema, written).stream().map(AvroSchema::described).toList();
     }
 
-    private static Incompatibility described(SchemaCompatibility.Incompatibility found) {
-        String path = found.getLocation();
-        String what = switch (found.getType()) {
+    private static Incompatibility described(AvroResolution.Problem found) {
+        String path = found.path();
+        String what = switch (found.type()) {
             case NAME_MISMATCH -> "The name of the schema has changed";
             case FIXED_SIZE_MISMATCH -> "The size of the fixed type has changed";
             case MISSING_ENUM_SYMBOLS -> "The reading schema lacks enum symbols and has no default for them";
@@ -122,9 +117,9 @@ public final class AvroSchema implements ParsedSchema {
             case MISSING_UNION_BRANCH -> "The reading union lacks a branch that may have been written";
         };
         return new Incompatibility(
-                found.getType().name().toUpperCase(Locale.ROOT),
+                found.type().name().toUpperCase(Locale.ROOT),
                 path,
-                what + " at path '" + path + "': " + found.getMessage());
+                what + " at path '" + path + "': " + found.message());
     }
 
     /** Free properties have no order in Avro, so they get that of their names. */
