@@ -34,6 +34,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     private final Turns turns;
     private final Moments moments;
     private final EntityJournal journal;
+    private final EntityMemory.Account memory;
     private EntityListing listed;
     private long tickAtMs = Long.MAX_VALUE;
     private long executed;
@@ -56,6 +57,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
         this.turns = new Turns(entity, new TurnsHost(), writeTimeout.toMillis());
         entity.start(moments.now());
         armTimer();
+        this.memory = EntityMemory.OF_NODE.new Account(entity);
     }
 
     /**
@@ -115,7 +117,13 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
 
     private Behavior<Command> onExecute(Execute execute) {
         executed++;
-        return step(() -> turns.execute(execute.command(), moments.now()));
+        return step(() -> {
+            if (memory.admits(execute.command())) {
+                turns.execute(execute.command(), moments.now());
+            } else {
+                execute.command().refuse(Errors.POLICY_VIOLATION);
+            }
+        });
     }
 
     private Behavior<Command> onCommitted(Committed committed) {
@@ -141,6 +149,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     }
 
     private Behavior<Command> onStop(PostStop stop) {
+        memory.close();
         turns.abandon(Errors.NOT_COORDINATOR);
         return this;
     }
@@ -187,12 +196,14 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
             } catch (RuntimeException again) {
                 LOG.error("cannot answer the requests that wait in a failed entity: id={}", entity.id(), again);
             }
+            memory.close();
             return FailedEntity.create(shard, entity.id(), failure);
         }
     }
 
     /** Tells the shard what changed and sets the timer. */
     private Behavior<Command> settle() {
+        memory.update();
         tellChanges();
         armTimer();
         if (entity.isVacant() && turns.isIdle()) {

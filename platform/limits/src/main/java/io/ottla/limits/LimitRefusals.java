@@ -18,7 +18,9 @@ public enum LimitRefusals {
     /** A search has waited in vain for {@link ReadMemory}. */
     READ_MEMORY,
     /** An HTTP call is over a quota of bytes. */
-    HTTP_QUOTA;
+    HTTP_QUOTA,
+    /** Groups and transactional ids fill their share of the heap. */
+    COORDINATOR_MEMORY;
 
     @SuppressWarnings("ImmutableEnumChecker") // The heap and the threads belong to the process, and so do their counts.
     private final LongAdder count = new LongAdder();

@@ -28,6 +28,8 @@ import org.apache.kafka.common.protocol.Errors;
 public final class Group implements Entity {
     private static final String DEAD = GroupPhase.DEAD.label();
     private static final String EMPTY = GroupPhase.EMPTY.label();
+    private static final int MEMBER_BYTES = 500;
+    private static final int LARGE_METADATA_BYTES = 16 << 10;
 
     private final String id;
     private final ConsumerContext context;
@@ -115,6 +117,35 @@ public final class Group implements Entity {
                 && !consumers.exists()
                 && separate.stored() == null
                 && offsets.isEmpty();
+    }
+
+    @Override
+    public long heapBytes() {
+        long bytes = Entity.super.heapBytes() + offsets.heapBytes() + (long) MEMBER_BYTES * size();
+        for (Member member : classic.members.all()) {
+            bytes += bytes(member.protocols) + member.assignment.get().length;
+        }
+        return bytes;
+    }
+
+    @Override
+    public long growth(CoordinatorCommand command) {
+        if (command instanceof GroupCommand.CommitOffsets commit) {
+            return commit.offsets().stream().mapToLong(offsets::growth).sum();
+        } else if (command instanceof GroupCommand.Join join) {
+            long more = bytes(join.protocols());
+            // A full node still lets ordinary members join and replace each other.
+            return isVacant() || more > LARGE_METADATA_BYTES ? BASE_BYTES + more : 0;
+        }
+        return isVacant() && !((GroupCommand) command).memberId().isEmpty() ? BASE_BYTES : 0;
+    }
+
+    private static long bytes(List<JoinProtocol> protocols) {
+        long bytes = 0;
+        for (JoinProtocol protocol : protocols) {
+            bytes += protocol.metadata().get().length;
+        }
+        return bytes;
     }
 
     @Override

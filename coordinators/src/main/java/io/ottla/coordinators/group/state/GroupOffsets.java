@@ -10,29 +10,34 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The committed offsets of one group. The last commit of the log counts, also where one in a transaction takes effect later than one
  * that came after it.
  */
 final class GroupOffsets {
+    /** About what an offset takes on the heap beside its metadata. */
+    private static final int OFFSET_BYTES = 250;
+
     private final Map<TopicPartition, Ordered> committed = new HashMap<>();
 
     /** By producer: what it committed in its open transaction. */
     private final Map<Long, Map<TopicPartition, Ordered>> pending = new HashMap<>();
 
     private long commits;
+    private long heapBytes;
 
     /** An offset and its place in the order of commits. */
     private record Ordered(CommittedOffset offset, long order) {}
 
     void put(TopicPartition partition, CommittedOffset offset) {
-        committed.put(partition, new Ordered(offset, commits++));
+        put(committed, partition, new Ordered(offset, commits++));
     }
 
     void remove(TopicPartition partition) {
-        committed.remove(partition);
-        pending.values().forEach(offsets -> offsets.remove(partition));
+        heapBytes -= bytes(committed.remove(partition));
+        pending.values().forEach(offsets -> heapBytes -= bytes(offsets.remove(partition)));
         pending.values().removeIf(Map::isEmpty);
     }
 
@@ -41,16 +46,39 @@ final class GroupOffsets {
     }
 
     void putPending(long producerId, TopicPartition partition, CommittedOffset offset) {
-        pending.computeIfAbsent(producerId, unused -> new HashMap<>()).put(partition, new Ordered(offset, commits++));
+        put(pending.computeIfAbsent(producerId, unused -> new HashMap<>()), partition, new Ordered(offset, commits++));
     }
 
     /** The transaction of a producer has ended: its offsets count from now on, or are forgotten. */
     void end(long producerId, boolean commit) {
         Map<TopicPartition, Ordered> offsets = pending.remove(producerId);
-        if (commit && offsets != null) {
-            offsets.forEach((partition, offset) ->
-                    committed.merge(partition, offset, (one, other) -> one.order() > other.order() ? one : other));
+        if (offsets != null) {
+            offsets.forEach((partition, offset) -> {
+                heapBytes -= bytes(offset);
+                Ordered before = committed.get(partition);
+                if (commit && (before == null || before.order() < offset.order())) {
+                    put(committed, partition, offset);
+                }
+            });
         }
+    }
+
+    private void put(Map<TopicPartition, Ordered> offsets, TopicPartition partition, Ordered offset) {
+        heapBytes += bytes(offset) - bytes(offsets.put(partition, offset));
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** What committing this adds. Metadata that grows a little counts as nothing, so that a full node takes ordinary commits. */
+    long growth(OffsetToCommit offset) {
+        long more = OFFSET_BYTES + offset.metadata().length() - bytes(committed.get(offset.partition()));
+        return more < OFFSET_BYTES ? 0 : more;
+    }
+
+    private static long bytes(@Nullable Ordered known) {
+        return known == null ? 0 : OFFSET_BYTES + known.offset().metadata().length();
     }
 
     /** Those of the partitions whose offset an open transaction may change; all such partitions without a choice. */

@@ -8,6 +8,9 @@ import org.apache.kafka.common.protocol.Errors;
  * #replay replaying} records; the same records in the same order give the same entity to the next coordinator.
  */
 public interface Entity {
+    /** About what an entity takes on the heap with its actor, beside its name and its content. */
+    int BASE_BYTES = 2_000;
+
     /** Its name, by which its partition is found. */
     String id();
 
@@ -37,6 +40,16 @@ public interface Entity {
 
     /** Whether nothing is left of it, so that it may be forgotten. */
     boolean isVacant();
+
+    /** About what it takes on the heap. */
+    default long heapBytes() {
+        return isVacant() ? 0 : BASE_BYTES + 2L * id().length();
+    }
+
+    /** About how much a command may add to {@link #heapBytes}. */
+    default long growth(CoordinatorCommand command) {
+        return 0;
+    }
 
     /** As it appears in lists. */
     EntityListing listing();

@@ -73,6 +73,11 @@ public final class Transaction implements Entity {
     }
 
     @Override
+    public long growth(CoordinatorCommand command) {
+        return isVacant() && command instanceof TransactionCommand.Init ? BASE_BYTES : 0;
+    }
+
+    @Override
     public boolean isVacant() {
         return stored == null;
     }
