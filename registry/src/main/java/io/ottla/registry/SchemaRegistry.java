@@ -5,7 +5,7 @@ import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.Registration;
 import io.ottla.registry.state.RegistryImage;
-import io.ottla.registry.state.SchemaMemory;
+import io.ottla.registry.state.RegistryRoom;
 import io.ottla.registry.state.SchemaReader;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
@@ -21,10 +21,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The schema registry. Threads and clients start at the first request. All instances on one cluster are equal: each
@@ -41,6 +43,8 @@ public final class SchemaRegistry implements AutoCloseable {
     private final ToLongFunction<String> generation;
     private final SchemaReader schemas = new SchemaReader();
     private @Nullable SchemaLog log;
+    private final RegistryRoom room = new RegistryRoom();
+    private final AtomicBoolean wasShort = new AtomicBoolean();
     private @Nullable ThreadPoolExecutor workers;
     private boolean closed;
 
@@ -101,6 +105,17 @@ public final class SchemaRegistry implements AutoCloseable {
         return Optional.ofNullable(log).flatMap(SchemaLog::cluster);
     }
 
+    /** Whether it has used three quarters of the heap that it may take. The log then names the largest subjects. */
+    public boolean isShortOfRoom() {
+        RegistryImage image = seen();
+        boolean isShort = room.isShort(image);
+        if (wasShort.getAndSet(isShort) != isShort && isShort) {
+            LoggerFactory.getLogger(SchemaRegistry.class)
+                    .warn("the registry is nearly full; its largest subjects are {}", RegistryRoom.largest(image));
+        }
+        return isShort;
+    }
+
     /** Why it cannot serve, if the last request found that it cannot. */
     public synchronized Optional<String> trouble() {
         return Optional.ofNullable(log).flatMap(SchemaLog::trouble);
@@ -119,11 +134,12 @@ public final class SchemaRegistry implements AutoCloseable {
     /**
      * Carries out a command: what it decides is in the log before the answer comes.
      *
+     * @param principal whose share of the room it takes
      * @param command decides on the newest state; may throw {@link Refused}; may be called again when another registry was
      *     faster
      * @return fails with {@link RegistryUnavailable} when it is not known whether it was carried out
      */
-    public <T> CompletionStage<Outcome<T>> write(Function<RegistryImage, Decision<T>> command) {
+    public <T> CompletionStage<Outcome<T>> write(String principal, Function<RegistryImage, Decision<T>> command) {
         Optional<String> readOnly = writeRefusal.apply(settings.topic());
         if (readOnly.isPresent()) {
             // A command that changes nothing succeeds: serializers register schemas that exist.
@@ -135,7 +151,7 @@ public final class SchemaRegistry implements AutoCloseable {
                 return decision.answer();
             });
         }
-        return begun().write(image -> SchemaMemory.requireRoom(image, command.apply(view.of(image))));
+        return begun().write(image -> room.require(principal, image, command.apply(view.of(image))));
     }
 
     /**
@@ -166,6 +182,8 @@ public final class SchemaRegistry implements AutoCloseable {
             return new Outcome.Done<>(question.apply(image));
         } catch (Refused refused) {
             return new Outcome.Rejected<>(refused.refusal());
+        } catch (StackOverflowError tooDeep) {
+            return new Outcome.Rejected<>(Refused.tooDeep().refusal());
         }
     }
 

@@ -81,10 +81,10 @@ class RegistryStoreTest {
             id = answer(register(registry, "s", avro("a")).toCompletableFuture().join())
                     .id();
             SubjectName subject = SubjectName.of("s");
-            answer(registry.write(image -> Deletions.subject(image, subject, false))
+            answer(registry.write("User:a", image -> Deletions.subject(image, subject, false))
                     .toCompletableFuture()
                     .join());
-            answer(registry.write(image -> Deletions.subject(image, subject, true))
+            answer(registry.write("User:a", image -> Deletions.subject(image, subject, true))
                     .toCompletableFuture()
                     .join());
         }
@@ -168,7 +168,7 @@ class RegistryStoreTest {
         Registration registration = new Registration(registry.schemas(), 1 << 20);
         Registration.Request request =
                 Registration.Request.of(SubjectName.of(subject), SchemaContent.of(SchemaType.AVRO, avro));
-        return registry.write(image -> registration.register(image, request));
+        return registry.write("User:a", image -> registration.register(image, request));
     }
 
     private static RegistryImage image(SchemaRegistry registry) {

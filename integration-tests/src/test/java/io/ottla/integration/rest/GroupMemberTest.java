@@ -50,6 +50,17 @@ class GroupMemberTest {
     }
 
     @Test
+    void mayHaveAnyName() {
+        try (ProxyNode one = node()) {
+            produce(one, "named", "a");
+            String members = cluster + "/consumer-groups/named-group/members";
+            one.client().post(members, "{\"member_name\": \"worker 1/ä\", \"topics\": [\"named\"]}");
+
+            assertThat(values(one, members + "/worker%201%2F%C3%A4", 1)).containsExactly("a");
+        }
+    }
+
+    @Test
     void isReadAndCommittedThroughAnyNode() {
         try (ProxyNode one = node();
                 ProxyNode two = node()) {

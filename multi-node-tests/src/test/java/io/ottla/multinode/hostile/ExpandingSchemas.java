@@ -4,22 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Mallory's small schemas, values and conditions that stand for much memory or time. Each act checks its answers. */
-record ExpandingSchemas(String bootstrap, HttpUser mallory) {
+record ExpandingSchemas(String bootstrap, HttpUser mallory, HttpUser alice) {
     private static final String SUBJECTS = "/subjects/";
 
     Map<String, Runnable> acts() {
         return Map.of(
                 "a decoder", this::readsAValueThatRepeatsALongName,
-                "a sample", this::asksForASampleOfAWideSchema,
+                "a sample and a comparison", this::samplesAndComparesAWideSchema,
                 "a schema's pattern", this::producesBesideAPatternThatBacktracks,
                 "references", this::refersToOneSchemaUnderManyNames,
                 "parsed schemas", this::hasManySchemasParsed,
@@ -45,8 +50,21 @@ record ExpandingSchemas(String bootstrap, HttpUser mallory) {
                 .startsWith("Not decoded");
     }
 
-    private void asksForASampleOfAWideSchema() {
-        String type = "'string'";
+    private void samplesAndComparesAWideSchema() {
+        String subject = name();
+        registered(subject, wide("'string'"));
+
+        assertThat(mallory.get("/console/api/sample?subject=" + subject)
+                        .path("text")
+                        .asText()
+                        .length())
+                .isBetween(1_000, 4 << 20);
+        assertThat(register(subject, wide("'int'")).body()).contains("TYPE_MISMATCH");
+    }
+
+    /** Its innermost type is used a hundred million times. */
+    private static ObjectNode wide(String innermost) {
+        String type = innermost;
         for (int level = 0; level < 8; level++) {
             String again = level == 0 ? type : "'L" + (level - 1) + "'";
             type = "{'type':'record','name':'L" + level + "','fields':[{'name':'f','type':" + type + "},"
@@ -55,21 +73,21 @@ record ExpandingSchemas(String bootstrap, HttpUser mallory) {
                             .collect(Collectors.joining(","))
                     + "]}";
         }
-        String subject = name();
-        registered(subject, schema("AVRO", type));
-
-        assertThat(mallory.get("/console/api/sample?subject=" + subject)
-                        .path("text")
-                        .asText()
-                        .length())
-                .isBetween(1_000, 4 << 20);
+        return schema("AVRO", type);
     }
 
     private void producesBesideAPatternThatBacktracks() {
         String topic = topic();
         registered(topic + "-value", schema("JSON", "{'type':'string','pattern':'^([a-z]+ ?){1,40}$'}"));
 
-        assertThat(produce(topic, "{'data':'" + "a".repeat(60) + "!'}")).contains("400", "steps");
+        String record = json("{'value':{'data':'" + "a".repeat(60) + "!'}}");
+        List<CompletableFuture<HttpResponse<String>>> all = Stream.generate(
+                        () -> mallory.start("POST", "$C/topics/" + topic + "/records", record, BodyHandlers.ofString()))
+                .limit(Form.of(4, 100))
+                .toList();
+
+        assertThat(alice.call("POST", "$C/topics/orders/records", "{}").body()).contains("\"error_code\":200");
+        assertThat(all).allSatisfy(one -> assertThat(one.join().body()).contains("400", "steps"));
     }
 
     private void refersToOneSchemaUnderManyNames() {
@@ -107,6 +125,21 @@ record ExpandingSchemas(String bootstrap, HttpUser mallory) {
         } while (last.statusCode() == 200 && ++taken < 400);
 
         assertThat(last.body()).contains("42209", "is full");
+        assertThat(alice.call(
+                                "POST",
+                                SUBJECTS + name() + "/versions",
+                                schema("AVRO", "'int'").toString())
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(alice.call("GET", "/health/ready", "").body()).contains("nearly full");
+        List<CompletableFuture<HttpResponse<Void>>> lists = Stream.generate(
+                        () -> mallory.start("GET", "/schemas", "", BodyHandlers.discarding()))
+                .limit(6)
+                .toList();
+        assertThat(lists.stream().map(list -> list.join().statusCode()))
+                .contains(200)
+                .isSubsetOf(200, 503);
+        assertThat(alice.get("/schemas?subjectPrefix=" + subject)).hasSize(taken);
         for (int number = 0; number < taken; number++) {
             mallory.call("DELETE", SUBJECTS + subject + "-" + number, "");
             mallory.call("DELETE", SUBJECTS + subject + "-" + number + "?permanent=true", "");

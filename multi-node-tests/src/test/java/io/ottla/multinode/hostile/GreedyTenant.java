@@ -2,6 +2,7 @@ package io.ottla.multinode.hostile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -20,12 +21,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
@@ -92,7 +96,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
     }
 
     Map<String, Runnable> acts() {
-        Map<String, Runnable> acts = new TreeMap<>(new ExpandingSchemas(bootstrap, mallory).acts());
+        Map<String, Runnable> acts = new TreeMap<>(new ExpandingSchemas(bootstrap, mallory, alice).acts());
         acts.put("searches", this::searchesAtOnce);
         acts.put("a giant record", this::readsAGiantRecordOnEveryRoute);
         acts.put("a member", this::readsManyRecordsAsAMember);
@@ -104,6 +108,8 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         acts.put("wide bodies", this::producesWideDocuments);
         acts.put("stalled streams", this::opensStreamsAndReadsNothing);
         acts.put("all members", this::takesAllMembers);
+        acts.put("long subscriptions", this::subscribesToManyTopics);
+        acts.put("many groups", this::commitsUnderEverNewGroupNames);
         acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
         acts.put("quotas", this::exceedsHerQuotas);
         return acts;
@@ -308,6 +314,48 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         members.forEach(member -> mallory.call("DELETE", member, ""));
     }
 
+    private void commitsUnderEverNewGroupNames() {
+        String topic = "tenant-" + System.nanoTime();
+        JavaClients.createTopic(bootstrap, topic, 50, Map.of());
+        Map<TopicPartition, OffsetAndMetadata> offsets = IntStream.range(0, 50)
+                .boxed()
+                .collect(Collectors.toMap(
+                        number -> new TopicPartition(topic, number),
+                        number -> new OffsetAndMetadata(0, "m".repeat(4_000))));
+        List<String> groups = new ArrayList<>();
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            assertThatThrownBy(() -> {
+                        while (groups.size() < 2_000) {
+                            String group = topic + "-" + groups.size();
+                            JavaClients.get(admin.alterConsumerGroupOffsets(group, offsets)
+                                    .all());
+                            groups.add(group);
+                        }
+                    })
+                    .hasStackTraceContaining("PolicyViolationException");
+
+            JavaClients.get(
+                    admin.alterConsumerGroupOffsets(groups.get(0), offsets).all());
+            JavaClients.get(admin.alterConsumerGroupOffsets(
+                            "alice-" + topic, Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
+                    .all());
+            JavaClients.get(admin.deleteConsumerGroups(groups).all());
+            JavaClients.get(admin.alterConsumerGroupOffsets(topic, offsets).all());
+        }
+    }
+
+    private void subscribesToManyTopics() {
+        String topics = IntStream.range(0, 90_000)
+                .mapToObj(number -> "\"" + number + "\"")
+                .collect(Collectors.joining(",", "\"topics\": [", "]"));
+        List<String> members = List.of(member(topics), member(topics));
+
+        assertThat(mallory.call("POST", "$C/consumer-groups/tenant-long/members", "{" + topics + "}")
+                        .body())
+                .contains("429", "long lists");
+        members.forEach(member -> mallory.call("DELETE", member, ""));
+    }
+
     private void subscribesByAPatternThatBacktracks() {
         JavaClients.createTopic(bootstrap, "tenant-" + "a".repeat(80) + "." + System.nanoTime(), 1, Map.of());
         String member = member("\"topic_pattern\": \"tenant-(a+-?){1,40}\"");
@@ -317,6 +365,12 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                                 mallory.call("GET", member + "/records", "").body())
                         .contains("too many steps"));
         mallory.call("DELETE", member, "");
+
+        try (Consumer<String, String> consumer =
+                JavaClients.consumer(bootstrap, Map.of("group.id", "tenant-regex", "group.protocol", "consumer"))) {
+            consumer.subscribe(new SubscriptionPattern("(x?){1000}".repeat(10)));
+            assertThatThrownBy(() -> consumer.poll(PATIENCE)).hasMessageContaining("too large");
+        }
     }
 
     private void exceedsHerQuotas() {

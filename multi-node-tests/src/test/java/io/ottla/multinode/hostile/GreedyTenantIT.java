@@ -8,6 +8,7 @@ import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
 import java.io.IOException;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,7 +53,7 @@ class GreedyTenantIT {
             for (int round = 0; round < Form.of(1, 5); round++) {
                 Collections.shuffle(acts, random);
                 for (String act : acts) {
-                    System.out.println("seed " + SEED + ": " + act);
+                    System.out.println(LocalTime.now() + " seed " + SEED + ": " + act);
                     tenant.acts().get(act).run();
                     alice.assertServed(act);
                 }

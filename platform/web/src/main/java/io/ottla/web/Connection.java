@@ -21,6 +21,9 @@ final class Connection {
     /** The principal whose stream it carries. */
     private volatile @Nullable String streaming;
 
+    /** The user whose call a route is working on, or whose response is being sent. */
+    private volatile @Nullable String caller;
+
     private volatile boolean upgraded;
     private volatile @Nullable Delivery lastResponse;
 
@@ -38,6 +41,7 @@ final class Connection {
     synchronized void answered(long nextDeadline) {
         requests--;
         streaming = null;
+        caller = null;
         deadline = nextDeadline;
     }
 
@@ -59,6 +63,14 @@ final class Connection {
 
     boolean isUpgraded() {
         return upgraded;
+    }
+
+    void startCall(String principal) {
+        caller = principal;
+    }
+
+    Optional<String> caller() {
+        return Optional.ofNullable(caller).filter(principal -> isOpen());
     }
 
     boolean isStreaming() {

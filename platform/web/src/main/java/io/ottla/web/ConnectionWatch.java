@@ -107,6 +107,20 @@ final class ConnectionWatch extends Inet.AbstractSocketOptionV2 {
         return connection.isStreaming();
     }
 
+    /** A user's calls and streams together leave an eighth of the streams' number to others (safety rule X3). */
+    boolean startCall(Connection connection, String principal) {
+        int reserve = (maxServed - maxStreams) / 2;
+        Shares calls = new Shares(maxServed - reserve, reserve);
+        if (connections.size() >= maxServed - reserve) {
+            connections.values().forEach(other -> other.caller().ifPresent(owner -> calls.add(owner, 1)));
+        }
+        boolean hasRoom = calls.hasRoom(principal, 1);
+        if (hasRoom) {
+            connection.startCall(principal);
+        }
+        return hasRoom;
+    }
+
     /** Whether a connection must be closed after its response. */
     boolean endsKeepAlive() {
         return budget.endsKeepAlive() || hasMoreThan(maxStreams);

@@ -82,6 +82,12 @@ public final class Exchange {
         delivery.lost();
     }
 
+    /** Counts the call until its response is sent; false if the principal has its share of the connections. */
+    public boolean startCall(String principal) {
+        return principal.equals(Caller.ANONYMOUS)
+                || connection.map(open -> watch.startCall(open, principal)).orElse(true);
+    }
+
     /** Takes one of the places for endless responses; false if the principal has its share. It is released with the response. */
     public boolean reserveStream(String principal) {
         return connection.map(open -> watch.reserveStream(open, principal)).orElse(true);

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.duration.FiniteDuration;
@@ -57,6 +58,35 @@ class LargeExchangesTest {
                 return front.get("/other").statusCode() == 503;
             });
             assertThat(front.get("/health/live").statusCode()).isEqualTo(200);
+        } finally {
+            for (Socket socket : sockets) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void aUsersWaitingCallsLeaveConnectionsForAnother() throws Exception {
+        HttpLimits limits =
+                new HttpLimits(1024, 4, Duration.ofSeconds(60), Duration.ofSeconds(75), Duration.ofMillis(1));
+        Semaphore waiting = new Semaphore(0);
+        RouteSource calls = () -> extractRequest(request -> {
+            String user = request.getUri().path();
+            if (!Exchange.of(request).startCall(user)) {
+                return complete(StatusCodes.TOO_MANY_REQUESTS);
+            }
+            waiting.release();
+            return user.equals("/mallory") ? completeWithFuture(new CompletableFuture<>()) : complete("done");
+        });
+        List<Socket> sockets = new ArrayList<>();
+        try (RunningFront front = RunningFront.limitedTo(limits, calls)) {
+            for (int call = 0; call < 8; call++) {
+                sockets.add(send(front, "GET /mallory HTTP/1.1\r\nHost: a\r\n\r\n"));
+                assertThat(waiting.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+            }
+
+            assertThat(front.get("/mallory").statusCode()).isEqualTo(429);
+            assertThat(front.get("/alice").statusCode()).isEqualTo(200);
         } finally {
             for (Socket socket : sockets) {
                 socket.close();

@@ -1,21 +1,23 @@
 package io.ottla.registry.api;
 
-import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
-import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Turns;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistryUnavailable;
-import io.ottla.schemas.JsonText;
+import io.ottla.web.Caller;
 import io.ottla.web.Futures;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +26,13 @@ final class Answers {
     private static final Logger log = LoggerFactory.getLogger(Answers.class);
     private static final int STORE_FAILED = 50001;
 
+    /** The registry works on calls in their order, so another user's call waits for at most so many of each user. */
+    private static final int CALLS_PER_USER = 8;
+
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final SchemaRegistry registry;
+    private final Turns turns = new Turns(CALLS_PER_USER);
 
     Answers(SchemaRegistry registry) {
         this.registry = registry;
@@ -37,20 +45,32 @@ final class Answers {
     /** Answers with what is read from the newest state. */
     CompletionStage<HttpResponse> read(Call call, Function<RegistryImage, JsonNode> question) {
         requireAcceptable(call);
-        return answered(registry.read(question)).thenApply(answer -> json(call, answer));
+        return inTurn(call, () -> registry.read(question)).thenApply(answer -> json(call, answer));
     }
 
     /** Answers with plain text that is read from the newest state. */
     CompletionStage<HttpResponse> readText(Call call, Function<RegistryImage, String> question) {
         requireAcceptable(call);
-        return answered(registry.read(question)).thenApply(answer -> text(call, answer));
+        return inTurn(call, () -> registry.read(question)).thenApply(answer -> LargeAnswers.text(call, answer));
     }
 
     /** Answers with what a command came to. */
     <T> CompletionStage<HttpResponse> write(
             Call call, Function<RegistryImage, Decision<T>> command, Function<T, JsonNode> shown) {
         requireAcceptable(call);
-        return answered(registry.write(command)).thenApply(answer -> json(call, shown.apply(answer)));
+        return inTurn(call, () -> registry.write(call.rights().principal(), command))
+                .thenApply(answer -> json(call, shown.apply(answer)));
+    }
+
+    private <T> CompletionStage<T> inTurn(Call call, Supplier<CompletionStage<Outcome<T>>> ask) {
+        long arrivedNanos = System.nanoTime();
+        return turns.hold(Caller.principal(call.caller()), call.system().executionContext(), () -> {
+            if (System.nanoTime() - arrivedNanos > MAX_WAIT_NANOS) {
+                LimitRefusals.HTTP_CALLS.add();
+                throw HttpError.coded(STORE_FAILED, "The registry has not yet answered your earlier calls; retry");
+            }
+            return answered(ask.get());
+        });
     }
 
     /** What the registry answered; fails with a refusal if it refused. */
@@ -84,11 +104,6 @@ final class Answers {
     }
 
     static HttpResponse json(Call call, JsonNode document) {
-        return text(call, JsonText.compact(document));
-    }
-
-    private static HttpResponse text(Call call, String text) {
-        return HttpResponse.create()
-                .withEntity(HttpEntities.create(RegistryTypes.answer(call), ByteString.fromString(text)));
+        return LargeAnswers.json(call, document);
     }
 }

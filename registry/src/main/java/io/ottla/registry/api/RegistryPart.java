@@ -8,6 +8,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.health.TriedHealth;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -70,7 +71,11 @@ public final class RegistryPart implements Part {
         HealthCheck health = new TriedHealth(
                 name(),
                 () -> registry.trouble().map(reason -> "its log cannot be used: " + reason),
-                () -> registry.read(image -> image));
+                () -> registry.read(image -> image),
+                () -> registry.isShortOfRoom()
+                        ? new Health.Warning(
+                                "the registry is nearly full: delete versions permanently, or raise the heap")
+                        : Health.ready());
         return new Running(new RegistryRoutes(node.system(), node.observer(), registry), health, () -> {});
     }
 }

@@ -131,6 +131,11 @@ public final class Refused extends RuntimeException {
         return new Refused(42209, "Schema too large: the limit is " + limit + " bytes");
     }
 
+    /** For a schema whose chain of types has exhausted the stack of a library. */
+    public static Refused tooDeep() {
+        return invalidSchema("its types refer to each other too deeply");
+    }
+
     static Refused tooLarge(String why) {
         return new Refused(42209, why);
     }

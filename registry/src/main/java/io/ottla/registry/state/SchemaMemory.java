@@ -6,7 +6,7 @@ import io.ottla.schemas.Reference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Bounds the heap that users' schemas take, stored and parsed (safety rule X1). The sizes are estimates from above. */
+/** Tells the heap that users' schemas take, stored and parsed (safety rule X1). The sizes are estimates from above. */
 public final class SchemaMemory {
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
@@ -52,20 +52,9 @@ public final class SchemaMemory {
         }
     }
 
-    /**
-     * Lets a decision pass unless it makes the registry outgrow its share of the heap. Every node holds all of it, also after a restart.
-     *
-     * @throws Refused with 42209
-     */
-    public static <T> Decision<T> requireRoom(RegistryImage image, Decision<T> decision) {
-        long added = decision.entries().stream()
-                .mapToLong(entry -> added(image, entry))
-                .sum();
-        if (added > 0 && added + stored(image) > STORED_BYTES) {
-            throw Refused.tooLarge("The registry is full: its schemas and settings may take " + (STORED_BYTES >> 20)
-                    + " MiB. Delete versions permanently, or raise the heap in OTTLA_HEAP_OPTS.");
-        }
-        return decision;
+    /** How much more the registry holds after these entries; what they remove does not count. */
+    static long added(RegistryImage image, List<LogEntry> entries) {
+        return entries.stream().mapToLong(entry -> added(image, entry)).sum();
     }
 
     private static long added(RegistryImage image, LogEntry entry) {
@@ -82,7 +71,7 @@ public final class SchemaMemory {
         return 0;
     }
 
-    private static long stored(RegistryImage image) {
+    static long stored(RegistryImage image) {
         return image.all().mapToLong(SchemaMemory::stored).sum()
                 + image.configs.entrySet().stream()
                         .mapToLong(config -> stored(config.getKey(), config.getValue()))
@@ -90,7 +79,7 @@ public final class SchemaMemory {
                 + image.modes.keySet().stream().mapToLong(SchemaMemory::stored).sum();
     }
 
-    private static long stored(SchemaVersion schema) {
+    static long stored(SchemaVersion schema) {
         SchemaContent content = schema.content();
         long bytes = stored(schema.subject()) + content.text().length();
         for (Reference reference : content.references()) {

@@ -8,6 +8,7 @@ import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaLanguage;
 import io.ottla.schemas.SchemaType;
 import io.ottla.schemas.avro.AvroLanguage;
+import io.ottla.schemas.avro.AvroParseCost;
 import io.ottla.schemas.json.JsonSchemaLanguage;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
 import java.util.ArrayList;
@@ -73,6 +74,9 @@ public final class SchemaReader {
     private static ParsedSchema parse(SchemaContent content, List<NamedSchema> references, boolean strict) {
         SchemaMemory.requireParsable(SchemaMemory.parsed(content.text(), references));
         try {
+            if (content.type() == SchemaType.AVRO) {
+                AvroParseCost.check(content.text(), references);
+            }
             return language(content.type()).parse(content.text(), references, strict);
         } catch (InvalidSchema e) {
             throw Refused.invalidSchema(String.valueOf(e.getMessage()));

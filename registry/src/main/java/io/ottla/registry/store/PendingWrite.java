@@ -43,6 +43,9 @@ final class PendingWrite<T> {
         } catch (Refused refused) {
             decided = new Outcome.Rejected<>(refused.refusal());
             return List.of();
+        } catch (StackOverflowError tooDeep) {
+            decided = new Outcome.Rejected<>(Refused.tooDeep().refusal());
+            return List.of();
         } catch (RuntimeException e) {
             // A defect in one command is its own; the others of its round go on.
             defect = e;

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class SchemaMemoryTest {
     private static final String MEGABYTE = "{\"enum\": [" + "{},".repeat(333_000) + "{}]}";
 
+    private final RegistryRoom room = new RegistryRoom();
     private final SchemaReader reader = new SchemaReader();
 
     @Test
@@ -43,8 +44,8 @@ class SchemaMemoryTest {
                 new LogEntry.ConfigPut(SubjectName.of("t"), alias),
                 new LogEntry.ModePut(subject, Mode.READONLY))) {
             Decision<String> decision = new Decision<>(List.of(growing), "done");
-            assertThat(SchemaMemory.requireRoom(RegistryImage.EMPTY, decision)).isSameAs(decision);
-            assertThatThrownBy(() -> SchemaMemory.requireRoom(full, decision)).hasMessageContaining("is full");
+            assertThat(room.require("alice", RegistryImage.EMPTY, decision)).isSameAs(decision);
+            assertThatThrownBy(() -> room.require("alice", full, decision)).hasMessageContaining("is full");
         }
         Decision<String> shrinking = new Decision<>(
                 List.of(
@@ -52,7 +53,30 @@ class SchemaMemoryTest {
                         new LogEntry.SchemaRemoved(new VersionKey(subject, 1)),
                         new LogEntry.ConfigPut(subject, Config.none())),
                 "done");
-        assertThat(SchemaMemory.requireRoom(full, shrinking)).isSameAs(shrinking);
+        assertThat(room.require("alice", full, shrinking)).isSameAs(shrinking);
+    }
+
+    @Test
+    void aUserWhoFillsTheRegistryLeavesRoomForAnother() {
+        RegistryImage image = RegistryImage.EMPTY;
+        int version = 0;
+        for (String text : List.of(MEGABYTE, "x".repeat(10_000), "{}")) {
+            try {
+                while (true) {
+                    LogEntry entry = put(++version, text);
+                    room.require("mallory", image, new Decision<>(List.of(entry), "done"));
+                    image = Replay.apply(image, entry);
+                }
+            } catch (Refused full) {
+                assertThat(full).hasMessageContaining("your share");
+            }
+        }
+        Decision<String> alices = new Decision<>(List.of(put(version, MEGABYTE)), "done");
+
+        assertThat(room.require("alice", image, alices)).isSameAs(alices);
+        assertThat(room.isShort(image)).isTrue();
+        assertThat(room.isShort(RegistryImage.EMPTY)).isFalse();
+        assertThat(RegistryRoom.largest(image)).singleElement().asString().startsWith("s (");
     }
 
     private static RegistryImage with(RegistryImage image, int version, String text) {

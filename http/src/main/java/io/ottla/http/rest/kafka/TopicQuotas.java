@@ -1,5 +1,7 @@
 package io.ottla.http.rest.kafka;
 
+import io.ottla.limits.Shares;
+import io.ottla.limits.Turns;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,20 +17,25 @@ import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Limits the unacknowledged bytes of each user and topic, and of the node. A topic that accepts no writes, or a throttled
- * user, then fills neither a producer's buffer nor the threads. Waiting tasks are limited in time and bytes, because they
+ * user, then fills neither a producer's buffer nor the threads. Users have {@link Shares} of the node's bytes, and take {@link Turns} on its threads. Waiting tasks are limited in time and bytes, because they
  * outlive their connections. Thread-safe.
  */
 public final class TopicQuotas {
     static final int WAITING_QUOTAS_PER_TOPIC = 16;
     static final int SENDING_QUOTAS_IN_ALL = 32;
     private static final int WAITING_QUOTAS_IN_ALL = 32;
+    private static final int RESERVED_QUOTAS = 4;
+
+    /** The produce dispatcher has more. */
+    private static final int THREADS = 16;
 
     private final long bytesPerTopic;
     private final Duration maxWait;
     private final Executor executor;
     private final Map<Key, Topic> topics = new HashMap<>();
-    private long allWaitingBytes;
-    private long allSendingBytes;
+    private final Turns turns = new Turns(THREADS);
+    private final Shares allWaiting;
+    private final Shares allSending;
 
     private enum Admission {
         NOW,
@@ -50,6 +57,8 @@ public final class TopicQuotas {
         this.maxWait = maxWait;
         this.bytesPerTopic = bytesPerTopic;
         this.executor = executor;
+        allWaiting = new Shares(WAITING_QUOTAS_IN_ALL * bytesPerTopic, RESERVED_QUOTAS * bytesPerTopic);
+        allSending = new Shares(SENDING_QUOTAS_IN_ALL * bytesPerTopic, RESERVED_QUOTAS * bytesPerTopic);
     }
 
     OfUser of(String principal) {
@@ -65,7 +74,7 @@ public final class TopicQuotas {
         }
 
         /**
-         * Starts sending on the calling thread if the topic is below its quota, and otherwise later on the executor.
+         * Starts sending on the calling thread if the topic is below its quota and the user has a turn, and otherwise later on the executor.
          *
          * @return completes when sending has started, with the stage of its result. If the task cannot wait any longer,
          *     that stage fails with a retriable error and nothing is sent.
@@ -79,11 +88,10 @@ public final class TopicQuotas {
     private <T> CompletionStage<CompletionStage<T>> submit(Key key, long bytes, Supplier<CompletionStage<T>> send) {
         CompletableFuture<CompletionStage<T>> started = new CompletableFuture<>();
         long weight = Math.max(1, bytes);
-        Task task = new Task(
-                weight,
-                () -> started.complete(CompletableFuture.completedFuture(send)
-                        .thenCompose(Supplier::get)
-                        .whenComplete((result, failure) -> release(key, weight))));
+        Supplier<Boolean> start = () -> started.complete(CompletableFuture.completedFuture(send)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> release(key, weight)));
+        Task task = new Task(weight, () -> turns.run(key.principal(), executor, start));
         Admission admission = admit(key, task);
         if (admission == Admission.NOW) {
             task.start().run();
@@ -105,22 +113,22 @@ public final class TopicQuotas {
     }
 
     private synchronized Admission admit(Key key, Task task) {
-        if (allSendingBytes >= SENDING_QUOTAS_IN_ALL * bytesPerTopic) {
+        if (!allSending.hasRoom(key.principal(), task.bytes())) {
             return Admission.REFUSED;
         }
         Topic topic = topics.computeIfAbsent(key, unused -> new Topic());
         if (topic.bytes < bytesPerTopic) {
             topic.bytes += task.bytes();
-            allSendingBytes += task.bytes();
+            allSending.add(key.principal(), task.bytes());
             return Admission.NOW;
         }
         if (topic.waitingBytes >= WAITING_QUOTAS_PER_TOPIC * bytesPerTopic
-                || allWaitingBytes >= WAITING_QUOTAS_IN_ALL * bytesPerTopic) {
+                || !allWaiting.hasRoom(key.principal(), task.bytes())) {
             return Admission.REFUSED;
         }
         topic.waiting.add(task);
         topic.waitingBytes += task.bytes();
-        allWaitingBytes += task.bytes();
+        allWaiting.add(key.principal(), task.bytes());
         return Admission.LATER;
     }
 
@@ -131,19 +139,19 @@ public final class TopicQuotas {
             return false;
         }
         topic.waitingBytes -= task.bytes();
-        allWaitingBytes -= task.bytes();
+        allWaiting.add(key.principal(), -task.bytes());
         return true;
     }
 
     private synchronized void release(Key key, long bytes) {
         Topic topic = Objects.requireNonNull(topics.get(key));
         topic.bytes -= bytes;
-        allSendingBytes -= bytes;
+        allSending.add(key.principal(), -bytes);
         while (topic.bytes < bytesPerTopic && !topic.waiting.isEmpty()) {
             Task next = topic.waiting.getFirst();
             withdraw(key, next);
             topic.bytes += next.bytes();
-            allSendingBytes += next.bytes();
+            allSending.add(key.principal(), next.bytes());
             executor.execute(next.start());
         }
         if (topic.bytes == 0) {

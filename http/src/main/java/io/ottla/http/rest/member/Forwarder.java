@@ -8,6 +8,9 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Shares;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.peer.PeerClient;
@@ -15,15 +18,46 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Forwards a call to the node that owns its member. The caller's credentials stay on this node. */
-record Forwarder(PeerClient client) {
+record Forwarder(PeerClient client, Shares open) {
+    /** A stream and one more call for each member of another node. */
+    private static final int MAX_OPEN = 1_024;
+
     private static final Set<String> FORWARDED_HEADERS = Set.of("accept", "last-event-id");
     private static final int NOT_TRUSTED = 50303;
 
-    /** The owner's response; fails if the owner was not reached. */
+    Forwarder(PeerClient client) {
+        this(client, new Shares(MAX_OPEN));
+    }
+
+    /** The owner's response; fails if the owner was not reached. Users have shares of the connections to other nodes (safety rule X3). */
     CompletionStage<HttpResponse> forward(Call call, ByteString body, int nodeId, List<HttpHeader> more) {
+        String principal = Caller.principal(call.caller());
+        synchronized (open) {
+            if (!open.tryTake(principal)) {
+                LimitRefusals.HTTP_CALLS.add();
+                return CompletableFuture.completedFuture(HttpError.coded(
+                                MemberErrors.UNAVAILABLE,
+                                "Too many of your calls are waiting for other nodes; retry the request")
+                        .response());
+            }
+        }
+        CompletionStage<?> sent = call.exchange().delivery().finished();
+        CompletionStage<HttpResponse> response =
+                CompletableFuture.completedFuture(call).thenCompose(same -> send(call, body, nodeId, more));
+        // A response holds its connection until it has been passed on.
+        response.thenCompose(answer -> sent).whenComplete((done, failure) -> {
+            synchronized (open) {
+                open.add(principal, -1);
+            }
+        });
+        return response;
+    }
+
+    private CompletionStage<HttpResponse> send(Call call, ByteString body, int nodeId, List<HttpHeader> more) {
         HttpRequest received = call.request();
         String target = received.getUri().toRelative().toString();
         List<HttpHeader> headers = headers(call);

@@ -5,16 +5,19 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicFollower;
 import io.ottla.clients.TopicState;
+import io.ottla.http.rest.member.state.LargeDescriptors;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberTable;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +39,14 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
     static final int REPLICAS = 3;
     private static final int MAX_RECORD_BYTES = 1 << 20;
 
+    /** A list of short names takes twelve times its JSON. */
+    private static final int HEAP_DIVISOR = 256;
+
     private final RestSettings settings;
     private final Executor executor;
     private final BiConsumer<MemberId, MemberTable.Outcome> changed;
+    private final LargeDescriptors large =
+            new LargeDescriptors(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     private MemberTable table = new MemberTable();
     private @Nullable CompletionStage<TopicFollower> follower;
 
@@ -66,7 +74,28 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
 
     /** Writes a descriptor and returns the valid one, which is another node's if that node wrote first. */
     CompletionStage<Optional<MemberDescriptor>> put(MemberDescriptor descriptor) {
-        return write(descriptor.id(), DescriptorJson.value(descriptor));
+        return put(descriptor, () -> {});
+    }
+
+    /** The same after a step that runs on the calling thread, and only if there is room for the descriptor. */
+    CompletionStage<Optional<MemberDescriptor>> put(MemberDescriptor descriptor, Runnable first) {
+        byte[] value = DescriptorJson.value(descriptor);
+        synchronized (this) {
+            if (!large.beginWrite(descriptor, value.length)) {
+                LimitRefusals.REST_MEMBERS.add();
+                return CompletableFuture.failedFuture(
+                        HttpError.coded(
+                                MemberErrors.TOO_MANY,
+                                "Members with long lists of topics or partitions take your share of the heap; delete some, or subscribe by a pattern"));
+            }
+        }
+        return CompletableFuture.runAsync(first, Runnable::run)
+                .thenCompose(done -> write(descriptor.id(), value))
+                .whenComplete((valid, failure) -> {
+                    synchronized (this) {
+                        large.written(descriptor, value.length);
+                    }
+                });
     }
 
     CompletionStage<?> remove(MemberId id) {
@@ -109,22 +138,29 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
             DescriptorJson.id(record.key()).ifPresent(id -> {
                 synchronized (this) {
                     table.remove(id);
+                    large.remove(id);
                 }
                 changed.accept(id, MemberTable.Outcome.ACCEPTED);
             });
         } else {
-            DescriptorJson.descriptor(record.value()).ifPresent(read -> changed.accept(read.id(), store(read)));
+            DescriptorJson.descriptor(record.value())
+                    .ifPresent(read -> changed.accept(read.id(), store(read, record.value().length)));
         }
     }
 
     @Override
     public synchronized void clear() {
         table = new MemberTable();
+        large.clear();
     }
 
     /** Uses this node's clock: the record's timestamp comes from another clock, and the MAC does not cover it. */
-    private synchronized MemberTable.Outcome store(MemberDescriptor descriptor) {
-        return table.put(descriptor, monotonicMillis());
+    private synchronized MemberTable.Outcome store(MemberDescriptor descriptor, int bytes) {
+        MemberTable.Outcome outcome = table.put(descriptor, monotonicMillis());
+        if (outcome == MemberTable.Outcome.ACCEPTED) {
+            large.put(descriptor, bytes);
+        }
+        return outcome;
     }
 
     private static long monotonicMillis() {

@@ -8,6 +8,7 @@ import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -25,6 +27,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnreleasedInstanceIdException;
+import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -301,7 +304,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         Map<String, Object> config = new HashMap<>(descriptor.settings().consumer());
         config.put("group.id", descriptor.id().group());
         // Static membership: a node that takes the member over causes no rebalance.
-        config.put("group.instance.id", "ottla-rest-" + descriptor.id().name());
+        config.put("group.instance.id", instanceId(descriptor.id().name()));
         int maxPollMs = (int) settings.instanceTimeout().multipliedBy(2).toMillis();
         config.put("max.poll.interval.ms", maxPollMs);
         // A rebalance may keep the connection to the coordinator silent for that long.
@@ -311,5 +314,11 @@ final class MemberFetcher implements ConsumerRebalanceListener {
 
     static TopicPartition partition(ConsumerRecord<?, ?> record) {
         return new TopicPartition(record.topic(), record.partition());
+    }
+
+    /** Kafka takes only what could be a topic's name. */
+    private static String instanceId(String name) {
+        String id = "ottla-rest-" + name;
+        return Topic.isValid(id) ? id : "ottla-rest-" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -104,8 +104,13 @@ public final class MemberService implements AutoCloseable {
             call.reserveStream();
         }
         Receipt receipt = receipts.of(call, id);
-        Supplier<CompletionStage<HttpResponse>> here = () -> members.execute(
-                id, true, client -> CompletableFuture.completedFuture(action.apply(as(call, kind, client), receipt)));
+        long arrivedNanos = System.nanoTime();
+        Supplier<CompletionStage<HttpResponse>> here = () -> members.execute(id, true, client -> {
+            if (call.isAbandoned(arrivedNanos)) {
+                throw HttpError.of(503, "The client left while the read waited for the member");
+            }
+            return CompletableFuture.completedFuture(action.apply(as(call, kind, client), receipt));
+        });
         return receipts.canAsk(call, id).thenCompose(can -> {
             if (!can) {
                 throw HttpError.of(MemberErrors.MISDIRECTED, "The owner cannot reach the forwarding node");
@@ -151,8 +156,7 @@ public final class MemberService implements AutoCloseable {
     /** Changes the subscription or assignment; called by an action with its own consumer. */
     public CompletionStage<?> want(MemberConsumer consumer, Interest interest) {
         MemberDescriptor next = consumer.descriptor().wanting(interest);
-        consumer.want(next);
-        return ownership.update(next);
+        return ownership.update(next, () -> consumer.want(next));
     }
 
     @Override

@@ -91,12 +91,12 @@ final class Ownership implements AutoCloseable {
                         .orElseGet(() -> CompletableFuture.completedFuture(found)));
     }
 
-    /** Stores a changed descriptor; fails with {@link Member.Stopped} if its epoch was fenced. */
-    CompletionStage<Void> update(MemberDescriptor next) {
+    /** Makes a change, if there is room for its descriptor, and stores that; fails with {@link Member.Stopped} if its epoch was fenced. */
+    CompletionStage<Void> update(MemberDescriptor next, Runnable change) {
         if (!isCurrent(next)) {
             return CompletableFuture.failedFuture(new Member.Stopped());
         }
-        return directory.put(next).thenAccept(valid -> {
+        return directory.put(next, change).thenAccept(valid -> {
             if (!isCurrent(next)) {
                 throw new Member.Stopped();
             }
@@ -144,7 +144,8 @@ final class Ownership implements AutoCloseable {
     }
 
     private CompletionStage<Void> renew(MemberId id) {
-        return members.execute(id, false, client -> update(client.descriptor())).whenComplete(Ownership::logFailure);
+        return members.execute(id, false, client -> update(client.descriptor(), () -> {}))
+                .whenComplete(Ownership::logFailure);
     }
 
     /** Stores the descriptor of every member of this node under the current key. Blocks. */

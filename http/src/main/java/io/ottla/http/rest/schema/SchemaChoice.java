@@ -120,8 +120,8 @@ final class SchemaChoice {
             rights.require(
                     AclOperation.WRITE, SubjectRights.resource(registry.seen().aliased(subject)));
         }
-        return there.orElseGet(() -> RegistryFormats.await(
-                registry.write(image -> registration.register(image, Registration.Request.of(subject, content)))));
+        return there.orElseGet(() -> RegistryFormats.await(registry.write(
+                rights.principal(), image -> registration.register(image, Registration.Request.of(subject, content)))));
     }
 
     private SubjectName subjectByName(RegistryImage image, Field field, SchemaContent content) {

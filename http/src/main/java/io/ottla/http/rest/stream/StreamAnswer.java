@@ -15,7 +15,6 @@ import akka.http.javadsl.model.ws.Message;
 import akka.http.javadsl.model.ws.TextMessage;
 import akka.http.javadsl.model.ws.WebSocketUpgrade;
 import akka.japi.Pair;
-import akka.stream.ActorAttributes;
 import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
@@ -96,9 +95,9 @@ public final class StreamAnswer {
         call.reserveStream();
         Optional<WebSocketUpgrade> upgrade = call.request().getAttribute(AttributeKeys.webSocketUpgrade);
         if (upgrade.isPresent()) {
-            Source<Message, NotUsed> texts =
-                    limited.mapConcat(some -> some).map(record -> TextMessage.create(text(format, record)));
-            Source<Message, NotUsed> messages = where(format, explains ? StreamGuard.explainedMessages(texts) : texts);
+            Source<Message, NotUsed> texts = limited.mapConcat(some -> some)
+                    .via(Rendering.each(call, format, record -> TextMessage.create(text(format, record))));
+            Source<Message, NotUsed> messages = explains ? StreamGuard.explainedMessages(texts) : texts;
             return upgrade.get()
                     .handleMessagesWith(Flow.fromSinkAndSourceCoupled(
                             Sink.<Message>foreach(message -> message.asTextMessage()),
@@ -107,35 +106,31 @@ public final class StreamAnswer {
         MediaType preferred = call.preferred(List.of(LINES.mediaType(), EVENTS.mediaType()))
                 .orElseThrow(() -> HttpError.of(406, "HTTP 406 Not Acceptable"));
         boolean asEvents = preferred.equals(EVENTS.mediaType());
-        Source<ByteString, NotUsed> bytes = asEvents ? events(format, positions, limited) : lines(format, limited);
+        Source<ByteString, NotUsed> bytes =
+                asEvents ? events(call, format, positions, limited) : lines(call, format, limited);
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
                 .withEntity(HttpEntities.createChunked(
-                        asEvents ? EVENTS : LINES,
-                        where(format, explains ? StreamGuard.explained(bytes, asEvents) : bytes)));
-    }
-
-    /** Where waiting for the schema registry holds nobody up. */
-    private static <T> Source<T, NotUsed> where(ChosenFormats format, Source<T, NotUsed> told) {
-        return format.waits()
-                ? told.withAttributes(ActorAttributes.dispatcher("ottla.http.decode-dispatcher"))
-                        .async()
-                : told;
+                        asEvents ? EVENTS : LINES, explains ? StreamGuard.explained(bytes, asEvents) : bytes));
     }
 
     private static Source<ByteString, NotUsed> events(
+            Call call,
             ChosenFormats format,
             Optional<EventIds> positions,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
         return records.mapConcat(StreamAnswer::groups)
-                .map(some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n"))
+                .via(Rendering.each(
+                        call,
+                        format,
+                        some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n")))
                 .keepAlive(SIGN_OF_LIFE, () -> EVENT_COMMENT)
                 .prepend(Source.single(EVENT_COMMENT));
     }
 
     private static Source<ByteString, NotUsed> lines(
-            ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return records.map(some -> RecordOutput.all(format, some, record -> "", "\n"))
+            Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        return records.via(Rendering.each(call, format, some -> RecordOutput.all(format, some, record -> "", "\n")))
                 .keepAlive(SIGN_OF_LIFE, () -> EMPTY_LINE);
     }
 

@@ -1,7 +1,6 @@
 package io.ottla.http.rest.v3;
 
 import akka.NotUsed;
-import akka.actor.typed.DispatcherSelector;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.CacheControl;
 import akka.http.javadsl.model.headers.CacheDirectives;
@@ -16,6 +15,7 @@ import io.ottla.http.rest.queue.Acknowledgements.Said;
 import io.ottla.http.rest.queue.QueueId;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.queue.Worker;
+import io.ottla.http.rest.stream.Rendering;
 import io.ottla.http.rest.stream.StreamAnswer;
 import io.ottla.web.Delivery;
 import io.ottla.web.Json;
@@ -98,22 +98,20 @@ final class QueueEndpoints {
         Delivery delivery = call.exchange().delivery();
         Worker worker = queues.worker(queue, maxRecords, delivery::isClientGone);
         delivery.finished().whenComplete((state, failure) -> worker.close());
-        Executor rendering = call.system()
-                .dispatchers()
-                .lookup(
-                        format.waits()
-                                ? DispatcherSelector.fromConfig("ottla.http.decode-dispatcher")
-                                : DispatcherSelector.defaultDispatcher());
+        Executor elsewhere = call.system().executionContext();
         if (StreamAnswer.isWanted(call)) {
             return queues.join(worker)
-                    .thenApplyAsync(joined -> StreamAnswer.explained(call, format, records(worker, limit)), rendering);
+                    .thenApplyAsync(joined -> StreamAnswer.explained(call, format, records(worker, limit)), elsewhere);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");
         return queues.lease(worker, (int) Math.min(maxRecords, limit), waitMs)
-                .thenApplyAsync(
-                        records -> RecordPage.response("KafkaLeasedRecord", self, format, records)
-                                .addHeader(CacheControl.create(CacheDirectives.NO_STORE)),
-                        rendering);
+                .thenComposeAsync(
+                        records -> Rendering.of(
+                                call,
+                                format,
+                                () -> RecordPage.response("KafkaLeasedRecord", self, format, records)
+                                        .addHeader(CacheControl.create(CacheDirectives.NO_STORE))),
+                        elsewhere);
     }
 
     private static void check(Call call, QueueId queue) {

@@ -73,7 +73,7 @@ class ProduceLimitsTest {
     }
 
     @Test
-    void usersShareOnlyTheLimitOfTheNode() {
+    void aUserWhoFillsTheLimitOfTheNodeLeavesAReserve() {
         TopicQuotas quotas = new TopicQuotas(10, Duration.ofHours(1), Runnable::run);
         CompletableFuture<String> stalled = new CompletableFuture<>();
         CompletableFuture<String> sent = CompletableFuture.completedFuture("sent");
@@ -84,11 +84,15 @@ class ProduceLimitsTest {
         assertThat(beside).isCompleted();
 
         quotas.of("carol").start("t", 10L * TopicQuotas.SENDING_QUOTAS_IN_ALL, () -> stalled);
-        var refused = alice.start("t", 1, () -> sent).thenCompose(result -> result);
+        var refused = quotas.of("carol").start("u", 1, () -> sent).thenCompose(result -> result);
         assertThat(refused).isCompletedExceptionally();
+        assertThat(alice.start("t", 1, () -> sent).thenCompose(result -> result))
+                .isCompleted();
+        assertThat(alice.start("t", 100, () -> sent).thenCompose(result -> result))
+                .isCompletedExceptionally();
 
         stalled.complete("acknowledged");
-        var later = alice.start("t", 1, () -> sent).thenCompose(result -> result);
+        var later = alice.start("t", 100, () -> sent).thenCompose(result -> result);
         assertThat(later).isCompleted();
     }
 }

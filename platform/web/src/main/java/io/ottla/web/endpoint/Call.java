@@ -98,6 +98,12 @@ public record Call(HttpRequest request, Map<String, String> parameters, ActorSys
         return Exchange.of(request);
     }
 
+    /** Whether the client has left since the call began to wait. One that closes its half right after its request still gets an answer. */
+    public boolean isAbandoned(long arrivedNanos) {
+        return System.nanoTime() - arrivedNanos >= CallPool.CHECKS_CLIENT_AFTER_NANOS
+                && exchange().delivery().isClientGone();
+    }
+
     /**
      * Reserves a place for an endless response.
      *

@@ -1,8 +1,8 @@
 package io.ottla.web.endpoint;
 
-import io.ottla.limits.FairQueue;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.Shares;
+import io.ottla.limits.Turns;
 import io.ottla.web.Caller;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,16 +21,13 @@ public final class CallPool implements AutoCloseable {
     private static final int IDLE_SECONDS = 30;
 
     /** A client that closes its half of the connection right after its request still gets an answer. */
-    private static final long CHECKS_CLIENT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long CHECKS_CLIENT_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ExecutorService threads;
     private final String overloadMessage;
     private final long maxWaitNanos;
-    private final FairQueue<Turn> queue = new FairQueue<>();
     private final Shares waiting;
-    private final Shares running;
-
-    private record Turn(String principal, Runnable work) {}
+    private final Turns turns;
 
     /** A pool that refuses a call when this many are queued, or when it is closed. */
     public CallPool(String threadName, int size, int queued, String overloadMessage) {
@@ -42,7 +39,7 @@ public final class CallPool implements AutoCloseable {
         this.overloadMessage = overloadMessage;
         maxWaitNanos = maxWait.toNanos();
         waiting = new Shares(queued);
-        running = new Shares(size);
+        turns = new Turns(size);
         threads = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
                     Thread thread = new Thread(task, threadName);
@@ -60,51 +57,30 @@ public final class CallPool implements AutoCloseable {
 
     <R> CompletableFuture<R> submit(String principal, BooleanSupplier clientIsGone, Supplier<R> work) {
         long arrivedNanos = System.nanoTime();
-        try {
-            return CompletableFuture.supplyAsync(
-                    () -> {
-                        long waitedNanos = System.nanoTime() - arrivedNanos;
-                        if (waitedNanos >= maxWaitNanos
-                                || (waitedNanos >= CHECKS_CLIENT_AFTER_NANOS && clientIsGone.getAsBoolean())) {
-                            throw overloaded();
-                        }
-                        return work.get();
-                    },
-                    task -> enqueue(new Turn(principal, task)));
-        } catch (HttpError full) {
-            return CompletableFuture.failedFuture(full);
+        if (!admit(principal)) {
+            return CompletableFuture.failedFuture(overloaded());
         }
-    }
-
-    private synchronized void enqueue(Turn turn) {
-        if (threads.isShutdown() || !waiting.tryTake(turn.principal())) {
-            throw overloaded();
-        }
-        queue.add(turn.principal(), turn);
-        startTurns();
-    }
-
-    private synchronized void startTurns() {
-        while (!threads.isShutdown()) {
-            Turn turn = queue.poll(principal -> running.hasRoom(principal, 1));
-            if (turn == null) {
-                return;
+        Supplier<R> unlessLate = () -> {
+            long waitedNanos = System.nanoTime() - arrivedNanos;
+            if (waitedNanos >= maxWaitNanos
+                    || (waitedNanos >= CHECKS_CLIENT_AFTER_NANOS && clientIsGone.getAsBoolean())) {
+                throw overloaded();
             }
-            waiting.add(turn.principal(), -1);
-            running.add(turn.principal(), 1);
-            threads.execute(() -> run(turn));
-        }
+            return work.get();
+        };
+        return turns.hold(principal, threads, () -> start(principal, unlessLate))
+                .toCompletableFuture();
     }
 
-    private void run(Turn turn) {
-        try {
-            turn.work().run();
-        } finally {
-            synchronized (this) {
-                running.add(turn.principal(), -1);
-                startTurns();
-            }
-        }
+    private synchronized boolean admit(String principal) {
+        return !threads.isShutdown() && waiting.tryTake(principal);
+    }
+
+    private synchronized <R> CompletableFuture<R> start(String principal, Supplier<R> work) {
+        waiting.add(principal, -1);
+        return threads.isShutdown()
+                ? CompletableFuture.failedFuture(overloaded())
+                : CompletableFuture.supplyAsync(work, threads);
     }
 
     private HttpError overloaded() {

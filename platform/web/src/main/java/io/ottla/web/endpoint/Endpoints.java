@@ -11,6 +11,8 @@ import akka.http.javadsl.server.Rejection;
 import akka.http.javadsl.server.Rejections;
 import akka.http.javadsl.server.Route;
 import io.ottla.keys.Identity;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.web.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -98,10 +100,19 @@ public final class Endpoints {
     private static CompletionStage<HttpResponse> handled(Endpoint endpoint, Call call) {
         try {
             endpoint.right().orElse(Right.DEFAULT).check(call);
+            requireShare(call);
             requireNoEncoding(call);
             return endpoint.handler().handle(call);
         } catch (RuntimeException failure) {
             return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    private static void requireShare(Call call) {
+        if (!call.exchange().startCall(Caller.principal(call.caller()))) {
+            LimitRefusals.HTTP_CALLS.add();
+            throw HttpError.of(
+                    503, "Your open calls take your share of this node's connections; retry, or use another node");
         }
     }
 
