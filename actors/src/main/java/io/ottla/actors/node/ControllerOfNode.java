@@ -12,6 +12,7 @@ import io.ottla.actors.controller.singleton.ControllerGuardian;
 import io.ottla.actors.controller.singleton.ControllerHost;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
+import io.ottla.actors.controller.state.MetadataRoom;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
@@ -62,7 +63,8 @@ final class ControllerOfNode {
                         settings.getLong("ottla.self.heal.after.ms"),
                         settings.getBoolean("auto.leader.rebalance.enable"),
                         TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),
-                        settings.getLong(UpkeepSettings.ELECTION_WAIT)));
+                        settings.getLong(UpkeepSettings.ELECTION_WAIT)),
+                new MetadataRoom(Runtime.getRuntime().maxMemory()));
         return new ControllerDecisions(defaults, new SecureRandom(), membership.firstNodes());
     }
 }

@@ -10,6 +10,7 @@ import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.limits.Shares;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,20 +47,29 @@ public final class ShareDelivery implements WarningSource {
         this.partitions = new SharePartitions(context);
     }
 
-    /** A new session of a member, in the place of its earlier one; empty if the node has {@code group.share.max.share.sessions}. */
-    public synchronized Optional<ShareSession> open(String group, String member) {
+    /** A new session of a member, in the place of its earlier one; empty if the principal has its share of {@code group.share.max.share.sessions}. */
+    public synchronized Optional<ShareSession> open(String principal, String group, String member) {
         Key key = new Key(group, member);
-        if (!sessions.containsKey(key)
-                && sessions.size() >= context.node().settings().get().getInt("group.share.max.share.sessions")) {
+        if (!sessions.containsKey(key) && !hasRoom(principal)) {
             return Optional.empty();
         }
-        ShareSession session = new ShareSession(group, member, this, context.rules(group));
+        ShareSession session = new ShareSession(principal, group, member, this, context.rules(group));
         ShareSession earlier = sessions.get(key);
         if (earlier != null) {
             session.replace(earlier);
         }
         sessions.put(key, session);
         return Optional.of(session);
+    }
+
+    /** A reserve of a quarter is for principals with few sessions (safety rule X3). */
+    private boolean hasRoom(String principal) {
+        int limit = context.node().settings().get().getInt("group.share.max.share.sessions");
+        Shares shares = new Shares(limit, limit / 4);
+        if (sessions.size() >= limit) {
+            sessions.values().forEach(session -> shares.add(session.principal, 1));
+        }
+        return shares.hasRoom(principal, 1);
     }
 
     /** The session of a member. */

@@ -31,6 +31,7 @@ public final class ShareSession {
     /** Less than the time after which the REST proxy leaves an idle group. */
     private static final long PAUSE_MS = 3_000;
 
+    final String principal;
     final String group;
     final String member;
     private final ShareDelivery delivery;
@@ -44,7 +45,8 @@ public final class ShareSession {
     private long fetchedAtMs = Uptime.ms();
     private boolean ended;
 
-    ShareSession(String group, String member, ShareDelivery delivery, Supplier<DeliveryRules> rules) {
+    ShareSession(String principal, String group, String member, ShareDelivery delivery, Supplier<DeliveryRules> rules) {
+        this.principal = principal;
         this.group = group;
         this.member = member;
         this.delivery = delivery;

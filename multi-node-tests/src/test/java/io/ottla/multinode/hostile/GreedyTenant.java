@@ -333,6 +333,13 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                         }
                     })
                     .hasStackTraceContaining("PolicyViolationException");
+            try (Consumer<String, String> consumer =
+                    JavaClients.consumer(bootstrap, Map.of("group.id", topic, "group.protocol", "consumer"))) {
+                consumer.subscribe(IntStream.range(0, 2_000)
+                        .mapToObj(number -> "t".repeat(200) + number)
+                        .toList());
+                assertThatThrownBy(() -> consumer.poll(PATIENCE)).hasStackTraceContaining("PolicyViolationException");
+            }
 
             JavaClients.get(
                     admin.alterConsumerGroupOffsets(groups.get(0), offsets).all());

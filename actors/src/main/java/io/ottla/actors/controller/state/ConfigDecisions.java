@@ -19,10 +19,16 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides about dynamic settings. Values were checked where they came in; here it counts whether their owner exists. */
 public final class ConfigDecisions {
     private final PartitionRules defaults;
+    private final MetadataRoom room;
 
     /** Decides with these defaults for topics that set nothing themselves. */
     public ConfigDecisions(PartitionRules defaults) {
+        this(defaults, MetadataRoom.UNLIMITED);
+    }
+
+    ConfigDecisions(PartitionRules defaults, MetadataRoom room) {
         this.defaults = defaults;
+        this.room = room;
     }
 
     /** Changes the settings of one resource, or says why not. A value that is there already is no event. */
@@ -45,6 +51,9 @@ public final class ConfigDecisions {
             }
         });
         try {
+            if (!events.isEmpty()) {
+                room.requireSettings(image, resource);
+            }
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 events.addAll(TierSwitch.ofSettings(MetadataReplay.replay(image, events), resource.name()));
                 events.addAll(

@@ -77,7 +77,7 @@ public final class ControllerDecisions {
         logs = new LogDecisions(rules, defaults.upkeep());
         damages = new DamageDecisions(rules);
         topics = new TopicDecisions(defaults, random, loads);
-        configs = new ConfigDecisions(rules);
+        configs = new ConfigDecisions(rules, defaults.room());
         tiers = new TierDecisions(topics);
         brokers = new BrokerDecisions(rules);
         registrations = new RegistrationDecisions(brokers);

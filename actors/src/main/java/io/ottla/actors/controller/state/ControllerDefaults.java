@@ -12,15 +12,27 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
  *     not take the cluster down
  * @param rules of partitions whose topics set nothing
  * @param upkeep what the controller does by itself
+ * @param room how many replicas and settings the nodes hold
  */
 public record ControllerDefaults(
         int partitions,
         int replicationFactor,
         int maxPartitionsPerRequest,
         PartitionRules rules,
-        UpkeepSettings upkeep) {
+        UpkeepSettings upkeep,
+        MetadataRoom room) {
     /** The most partitions one request may create; Kafka's controller has the same bound. */
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
+
+    /** Defaults without a bound on the metadata. */
+    public ControllerDefaults(
+            int partitions,
+            int replicationFactor,
+            int maxPartitionsPerRequest,
+            PartitionRules rules,
+            UpkeepSettings upkeep) {
+        this(partitions, replicationFactor, maxPartitionsPerRequest, rules, upkeep, MetadataRoom.UNLIMITED);
+    }
 
     /** Defaults with Kafka's rules for everything else. */
     public ControllerDefaults(int partitions, int replicationFactor, int maxPartitionsPerRequest) {

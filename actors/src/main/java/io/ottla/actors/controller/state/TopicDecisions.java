@@ -98,6 +98,7 @@ public final class TopicDecisions {
             placed = assignments.manual(wanted.assignments());
             replicationFactor = placed.get(0).size();
         }
+        defaults.room().requireReplicas(image, wanted.name(), placed);
         Uuid id = randomId(image);
         List<MetadataEvent> events = new ArrayList<>();
         events.add(new MetadataEvent.TopicCreated(wanted.name(), id, replicationFactor, placed));
@@ -159,6 +160,7 @@ public final class TopicDecisions {
                         wanted.assignments(),
                         more,
                         Copies.present(topic, topic.partitions().get(0)));
+        defaults.room().requireReplicas(image, topic.name(), placed);
         List<MetadataEvent> events = new ArrayList<>();
         events.add(new MetadataEvent.PartitionsAdded(topic.id(), placed));
         events.addAll(withoutSleepers(MetadataReplay.replay(image, events), topic.id(), present));

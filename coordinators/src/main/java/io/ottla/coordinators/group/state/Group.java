@@ -41,6 +41,7 @@ public final class Group implements Entity {
     private final MixedMembers mixed;
     private final SeparateMemberships separate;
     private final GroupOffsets offsets = new GroupOffsets();
+    private final MemberSizes sizes = new MemberSizes();
     private final OffsetRequests offsetRequests;
 
     /** A group that nobody knows yet. */
@@ -121,7 +122,7 @@ public final class Group implements Entity {
 
     @Override
     public long heapBytes() {
-        long bytes = Entity.super.heapBytes() + offsets.heapBytes() + (long) MEMBER_BYTES * size();
+        long bytes = Entity.super.heapBytes() + offsets.heapBytes() + sizes.bytes() + (long) MEMBER_BYTES * size();
         for (Member member : classic.members.all()) {
             bytes += bytes(member.protocols) + member.assignment.get().length;
         }
@@ -132,12 +133,13 @@ public final class Group implements Entity {
     public long growth(CoordinatorCommand command) {
         if (command instanceof GroupCommand.CommitOffsets commit) {
             return commit.offsets().stream().mapToLong(offsets::growth).sum();
-        } else if (command instanceof GroupCommand.Join join) {
-            long more = bytes(join.protocols());
-            // A full node still lets ordinary members join and replace each other.
-            return isVacant() || more > LARGE_METADATA_BYTES ? BASE_BYTES + more : 0;
         }
-        return isVacant() && !((GroupCommand) command).memberId().isEmpty() ? BASE_BYTES : 0;
+        long more = command instanceof GroupCommand.Join join ? bytes(join.protocols()) : sizes.growth(command);
+        boolean begins = isVacant()
+                && (command instanceof GroupCommand.Join
+                        || !((GroupCommand) command).memberId().isEmpty());
+        // A full node still lets ordinary members join and replace each other.
+        return begins || more > LARGE_METADATA_BYTES ? BASE_BYTES + more : 0;
     }
 
     private static long bytes(List<JoinProtocol> protocols) {
@@ -195,6 +197,7 @@ public final class Group implements Entity {
 
     @Override
     public void replay(CoordinatorRecord record) {
+        sizes.replay(record);
         if (record instanceof ConsumerRecord consumerRecord) {
             consumers.replay(consumerRecord);
         } else if (!separate.replay(record)) {

@@ -89,7 +89,10 @@ final class ShareFetchExchange {
                                     verdicts.add(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
                 }));
         List<SharePartitionId> inTurn = session.update(named.keySet(), forgotten);
-        boolean fetches = !request.isRenewAck() && request.shareSessionEpoch() != ShareSession.CLOSE;
+        // A user in debt acquires nothing, because a new connection would not feel the delay.
+        boolean fetches = !request.isRenewAck()
+                && request.shareSessionEpoch() != ShareSession.CLOSE
+                && context.quota().admitFetch(0);
         List<Part> fetched = fetches ? inTurn.stream().map(this::part).toList() : List.of();
         if (inTurn.size() > MAX_UNKNOWN_PARTITIONS
                 && inTurn.stream().filter(this::isUnknown).count() > MAX_UNKNOWN_PARTITIONS) {

@@ -80,7 +80,8 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     }
 
     private Optional<ShareSession> open(RequestContext context, ShareFetchRequestData request) {
-        Optional<ShareSession> opened = broker.shares().open(request.groupId(), request.memberId());
+        Optional<ShareSession> opened =
+                broker.shares().open(context.caller().principal().toString(), request.groupId(), request.memberId());
         opened.ifPresent(session -> session.whenEnded(context.connection().whenClosed(session::close)::cancel));
         return opened;
     }
