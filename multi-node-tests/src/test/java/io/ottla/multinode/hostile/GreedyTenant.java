@@ -33,12 +33,15 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatRequest;
 import org.apache.kafka.common.utils.Utils;
@@ -110,6 +113,7 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         acts.put("all members", this::takesAllMembers);
         acts.put("long subscriptions", this::subscribesToManyTopics);
         acts.put("many groups", this::commitsUnderEverNewGroupNames);
+        acts.put("repeated names", this::namesOneTopicManyTimes);
         acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
         acts.put("quotas", this::exceedsHerQuotas);
         return acts;
@@ -348,6 +352,27 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
                     .all());
             JavaClients.get(admin.deleteConsumerGroups(groups).all());
             JavaClients.get(admin.alterConsumerGroupOffsets(topic, offsets).all());
+        }
+    }
+
+    private void namesOneTopicManyTimes() {
+        var resource = new DescribeConfigsRequestData.DescribeConfigsResource()
+                .setResourceType(ConfigResource.Type.TOPIC.id())
+                .setResourceName(TYPED)
+                .setConfigurationKeys(null);
+        DescribeConfigsRequestData describe = new DescribeConfigsRequestData()
+                .setIncludeSynonyms(true)
+                .setIncludeDocumentation(true)
+                .setResources(Collections.nCopies(30_000, resource));
+        RequestHeader header = new RequestHeader(ApiKeys.DESCRIBE_CONFIGS, (short) 4, "raw", 0);
+
+        try (RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
+            connection.request(Utils.toArray(new DescribeConfigsRequest.Builder(describe)
+                    .build((short) 4)
+                    .serializeWithHeader(header)));
+            assertThat(AbstractResponse.parseResponse(connection.response(), header)
+                            .errorCounts())
+                    .containsExactly(Map.entry(Errors.NONE, 9));
         }
     }
 

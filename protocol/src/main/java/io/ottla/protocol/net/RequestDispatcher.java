@@ -29,6 +29,7 @@ final class RequestDispatcher {
      */
     static boolean dispatch(ParsedRequest.Call call, RequestContext context, Exchange exchange, RequestFrame frame) {
         try {
+            RepeatedNames.drop(call.body());
             handlerOf(call).handle(context, call.body(), exchange);
             return true;
         } catch (RuntimeException failure) {
