@@ -3,6 +3,7 @@ package io.ottla.multinode.faults;
 import io.ottla.multinode.harness.Form;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +72,8 @@ record Round(int number, List<Strike> strikes, long seed) {
         // A draw that does not depend on the controller keeps the later draws of the round the same.
         return scene.shuffled(spared).stream()
                 .filter(node -> aim == Aim.ANY || (aim == Aim.CONTROLLER) == (node == scene.controller()))
-                .findFirst()
+                // One of five nodes may have no replica, and then no fault of it would show.
+                .min(Comparator.comparing(node -> scene.partitionsOn(node).isEmpty()))
                 .orElse(spared.get(0));
     }
 
