@@ -1,6 +1,5 @@
 package io.ottla.multinode.release;
 
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -180,7 +180,8 @@ class UpgradeIT {
                     .asString()
                     .contains("level 4", "newer version", "start this node with");
             Map<Path, Integer> after = contents(node.data());
-            assertThat(Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct())
+            assertThat(Stream.concat(before.keySet().stream(), after.keySet().stream())
+                            .distinct())
                     .as("files that the refused node has changed")
                     .filteredOn(file -> !Objects.equals(before.get(file), after.get(file)))
                     .isEmpty();
