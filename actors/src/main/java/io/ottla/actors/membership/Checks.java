@@ -1,74 +1,60 @@
 package io.ottla.actors.membership;
 
 import io.ottla.actors.membership.state.MemberAt;
+import io.ottla.actors.membership.state.OpenChecks;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Finds out for another node whether a member answers this one (safety rule M3): asks it, and probes its port. Refused, another
  * incarnation, or silence for most of a second is no answer; that a stopped process accepts connections does not help it.
  */
 final class Checks {
-    private static final Duration PATIENCE = Duration.ofMillis(800);
-    private static final int CHECKS_MAX = 1_000;
+    private static final Duration PATIENCE = Duration.ofMillis(OpenChecks.PATIENCE_MS);
 
     private final MembershipCore core;
-    private final Map<Long, MembershipProtocol.Check> open = new HashMap<>();
-    private long numbers;
+    private final OpenChecks<MembershipProtocol.Check> open = new OpenChecks<>();
 
     Checks(MembershipCore core) {
         this.core = core;
     }
 
     void begin(MembershipProtocol.Check check) {
-        if (open.size() >= CHECKS_MAX) {
-            return;
-        }
-        long number = ++numbers;
-        open.put(number, check);
+        open.begin(check, check.subject().uid(), core.nowMs()).ifPresent(number -> ping(check.subject(), number));
+    }
+
+    private void ping(MemberAt subject, long number) {
         core.wire()
-                .send(
-                        check.subject().address(),
-                        new MembershipProtocol.Ping(core.self().address(), number));
+                .send(subject.address(), new MembershipProtocol.Ping(core.self().address(), number));
         core.context()
                 .pipeToSelf(
-                        core.probe().gone(check.subject().address()),
+                        core.probe().gone(subject.address()),
                         (gone, failure) -> new MembershipProtocol.SubjectProbed(number, Boolean.TRUE.equals(gone)));
         core.timers().startSingleTimer("check-" + number, new MembershipProtocol.SubjectSilent(number), PATIENCE);
     }
 
     void answered(MembershipProtocol.Pong pong) {
-        MembershipProtocol.Check check = open.get(pong.number());
-        if (check != null) {
-            finish(pong.number(), pong.uid() == check.subject().uid());
-        }
+        open.answered(pong.number(), pong.uid()).forEach(this::say);
     }
 
     void probed(MembershipProtocol.SubjectProbed probed) {
         if (probed.gone()) {
-            finish(probed.number(), false);
+            open.gone(probed.number()).ifPresent(this::say);
         }
     }
 
     void silent(MembershipProtocol.SubjectSilent silent) {
-        finish(silent.number(), false);
+        open.timedOut(silent.number(), core.nowMs()).ifPresent(this::say);
     }
 
-    private void finish(long number, boolean answered) {
-        MembershipProtocol.Check check = open.remove(number);
-        if (check == null) {
-            return;
-        }
-        core.timers().cancel("check-" + number);
-        MemberAt subject = check.subject();
+    private void say(OpenChecks.Word<MembershipProtocol.Check> word) {
+        MembershipProtocol.Check check = word.question();
         core.wire()
                 .send(
                         check.from(),
                         new MembershipProtocol.Checked(
                                 check.ask(),
-                                subject,
-                                answered,
+                                check.subject(),
+                                word.answered(),
                                 core.nodeId(),
                                 core.directoryId(),
                                 core.voters(),

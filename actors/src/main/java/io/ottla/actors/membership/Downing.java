@@ -269,7 +269,9 @@ final class Downing {
     private void down(Case about) {
         MemberAt subject = about.facts.subject();
         cases.remove(subject);
-        if (!core.members().contains(subject) || !downed.add(subject)) {
+        // A node that was downed itself is about to end, and has a view that the others have left behind.
+        boolean ousted = core.cluster().selfMember().status().equals(MemberStatus.down());
+        if (ousted || !core.members().contains(subject) || !downed.add(subject)) {
             return;
         }
         String why =
