@@ -3,6 +3,7 @@ package io.ottla.protocol.api;
 import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeAddress;
@@ -72,6 +73,11 @@ public record ClusterView(Broker broker, MetadataImage image, Access access) {
     /** The rules for topics. */
     public TopicPolicy policy() {
         return new TopicPolicy(image, broker.settings().get());
+    }
+
+    /** The rule that this caller would break by creating the topic. */
+    public Optional<String> ruleAgainst(NewTopic topic) {
+        return policy().ofCreation(topic, access.permits(Operation.ALTER_CONFIGS, Resource.CLUSTER));
     }
 
     /** Whether the caller may know of a topic. */

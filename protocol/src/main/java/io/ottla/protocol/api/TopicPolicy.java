@@ -29,19 +29,26 @@ public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
             "_ottla_.+",
             "_.+-(configs|configs-placement|offsets|status)",
             "mm2-.+\\.internal",
-            ".+\\.checkpoints\\.internal",
-            "(.+\\.)?heartbeats"));
+            "heartbeats"));
+
+    /** Topics of flows whose names fit any user's prefix. */
+    private static final Pattern OF_FLOWS = Pattern.compile(".+\\.(checkpoints\\.internal|heartbeats)");
 
     /** The end of the name of the topic in which a link saves the records that it cuts off another. */
     private static final String ARCHIVE = ".cut";
 
-    public Optional<String> ofCreation(NewTopic topic) {
+    /** An administrator is a caller who may change the cluster's settings, and so the rules. */
+    public Optional<String> ofCreation(NewTopic topic, boolean byAdministrator) {
         boolean placed = !topic.assignments().isEmpty();
         int partitions = placed ? topic.assignments().size() : orDefault(topic.partitions(), "num.partitions");
         int replicas = placed
                 ? topic.assignments().getOrDefault(0, List.of()).size()
                 : orDefault(topic.replicationFactor(), "default.replication.factor");
-        return partitions < 1 || replicas < 1 || !Topic.isValid(topic.name()) || isFree(topic.name())
+        boolean asFlowsDo = partitions == 1
+                && "compact".equals(topic.configs().get("cleanup.policy"))
+                && OF_FLOWS.matcher(topic.name()).matches();
+        boolean free = isFree(topic.name()) || asFlowsDo || (byAdministrator && endsLikePlatforms(topic.name()));
+        return partitions < 1 || replicas < 1 || !Topic.isValid(topic.name()) || free
                 ? Optional.empty()
                 : rules().ofNew(topic.name(), partitions, replicas, topic.configs());
     }
@@ -62,7 +69,7 @@ public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
         int replicas = wanted.target().map(List::size).orElse(0);
         return image.topics()
                 .topic(wanted.partition().topic())
-                .filter(topic -> replicas > 0 && !isFree(topic.name()))
+                .filter(topic -> replicas > 0 && !isFree(topic.name()) && !endsLikePlatforms(topic.name()))
                 .flatMap(topic -> topic.partition(wanted.partition().partition())
                         .flatMap(partition -> rules().ofReplicas(topic.name(), present(topic, partition), replicas)));
     }
@@ -85,7 +92,11 @@ public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     /** A link's mirror follows its source, whatever the rules here are. */
     private boolean isFree(String name) {
         return (Topic.isValid(name) && OF_PLATFORM.matcher(name).matches())
-                || image.topics().topic(name).flatMap(TopicImage::writeRefusal).isPresent()
+                || image.topics().topic(name).flatMap(TopicImage::writeRefusal).isPresent();
+    }
+
+    private boolean endsLikePlatforms(String name) {
+        return OF_FLOWS.matcher(name).matches()
                 || (name.endsWith(ARCHIVE)
                         && image.topics()
                                 .topic(name.substring(0, name.length() - ARCHIVE.length()))

@@ -75,7 +75,7 @@ public final class AutoTopicCreation {
 
     /** A Metadata response has no room for the reason, so it is logged. */
     private boolean breaksRule(ClusterView cluster, String name) {
-        Optional<String> violation = cluster.policy().ofCreation(newTopic(name));
+        Optional<String> violation = cluster.ruleAgainst(newTopic(name));
         violation.ifPresent(
                 words -> violations.warn(System.nanoTime(), "a topic is not created automatically: " + words));
         return violation.isPresent();

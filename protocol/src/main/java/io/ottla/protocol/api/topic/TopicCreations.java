@@ -61,7 +61,7 @@ public final class TopicCreations {
         }
         for (NewTopic topic : accepted()) {
             String name = topic.name();
-            cluster.policy().ofCreation(topic).ifPresent(violation -> {
+            cluster.ruleAgainst(topic).ifPresent(violation -> {
                 accepted.remove(name);
                 if (cluster.image().topics().topic(name).isPresent()) {
                     refuse(name, Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");

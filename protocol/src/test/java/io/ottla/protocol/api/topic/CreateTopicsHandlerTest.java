@@ -173,12 +173,39 @@ class CreateTopicsHandlerTest {
         assertThat(acceptedForConnect()).isEmpty();
     }
 
+    @Test
+    void theEndOfANameLiftsTheRulesOnlyForWhatAFlowCreatesOrForACallerWhoCouldChangeThem() {
+        node.with("ottla.topic.rules.names", "shop.+");
+        CreatableTopic[] topics = {
+            compacted("east.checkpoints.internal", 1), compacted("a.heartbeats", 20), topic("b.heartbeats", 1, 1)
+        };
+        assertThat(accepted("any", topics)).hasSize(3);
+
+        node.denying(Operation.ALTER_CONFIGS, Resource.CLUSTER);
+        assertThat(accepted("any", topics)).singleElement().asString().contains("east.checkpoints.internal");
+    }
+
+    private static CreatableTopic compacted(String name, int partitions) {
+        CreatableTopic topic = topic(name, partitions, 1);
+        topic.configs()
+                .add(new CreateTopicsRequestData.CreatableTopicConfig()
+                        .setName("cleanup.policy")
+                        .setValue("compact"));
+        return topic;
+    }
+
     private List<?> acceptedForConnect() {
+        return accepted("ottla-connect-topics", topic("configs", 1, 1));
+    }
+
+    private List<?> accepted(String clientId, CreatableTopic... topics) {
         Broker broker = node.broker();
         ClusterView cluster = ClusterView.now(broker, new Access(broker.authorizer(), node.caller, "CreateTopics"));
-        TopicCreations creations =
-                new TopicCreations(cluster, request(topic("configs", 1, 1)).topics());
-        creations.applyRules("ottla-connect-topics");
+        TopicCreations creations = new TopicCreations(
+                cluster,
+                request(Arrays.stream(topics).map(CreatableTopic::duplicate).toArray(CreatableTopic[]::new))
+                        .topics());
+        creations.applyRules(clientId);
         return creations.accepted();
     }
 
