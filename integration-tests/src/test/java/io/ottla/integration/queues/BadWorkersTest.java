@@ -420,5 +420,11 @@ class BadWorkersTest extends QueueNode {
                     .isNotEqualTo("0-99/1");
             assertThat(response.throttleTimeMs()).isPositive();
         }
+        try (RawWorker reconnected = queue.rawWorker()) {
+            var response = (ShareFetchResponseData) reconnected.call(reconnected.request(100, 100));
+            assertThat(response.throttleTimeMs()).isPositive();
+            assertThat(response.responses().stream().flatMap(topic -> topic.partitions().stream()))
+                    .allMatch(partition -> partition.acquiredRecords().isEmpty());
+        }
     }
 }

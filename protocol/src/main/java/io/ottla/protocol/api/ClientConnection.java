@@ -39,6 +39,11 @@ public interface ClientConnection {
     /** Reads no further request for this long, because the client is over a quota. Any thread may call it. */
     default void mute(long delayMs) {}
 
+    /** Whether a quota has ever delayed this connection. */
+    default boolean wasMuted() {
+        return false;
+    }
+
     /** Notes that the client asked for a partition that another node leads. Any thread may call it. */
     default void askedWrongLeader(TopicPartition partition, int leader, int leaderEpoch) {}
 

@@ -140,6 +140,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
         tasks.onEventLoop(() -> schedule(this::unmute, delayMs));
     }
 
+    @Override
+    public boolean wasMuted() {
+        return motion.wasMuted();
+    }
+
     private void unmute() {
         motion.unmute();
         resume();

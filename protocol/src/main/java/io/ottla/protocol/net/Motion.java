@@ -17,6 +17,7 @@ final class Motion {
     private final OutputProgress output;
     private volatile long lastMovedNanos = System.nanoTime();
     private volatile boolean writing;
+    private volatile boolean wasMuted;
     private final AtomicInteger mutes = new AtomicInteger();
 
     /** What there is to say of a connection. */
@@ -55,6 +56,7 @@ final class Motion {
     /** Starts one quota delay (KIP-219). A connection is not idle while it is muted. */
     void mute() {
         mutes.incrementAndGet();
+        wasMuted = true;
     }
 
     /** Ends one quota delay. */
@@ -65,6 +67,10 @@ final class Motion {
 
     long lastMovedNanos() {
         return lastMovedNanos;
+    }
+
+    boolean wasMuted() {
+        return wasMuted;
     }
 
     boolean isMuted() {

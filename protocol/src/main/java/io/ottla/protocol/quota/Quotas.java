@@ -10,6 +10,7 @@ import io.ottla.limits.ByteMeters;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
+import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.metrics.QuotaMetrics;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
  * time, and its connection is muted for that time (KIP-219). Without quotas, requests pass through unmeasured.
  */
 public final class Quotas {
+    private static final long MAX_HOLD_MS = 15_000;
+
     private final Supplier<QuotaLimits> limits;
     private final Authorizer authorizer;
     private final ClientUsage usage;
@@ -114,18 +117,36 @@ public final class Quotas {
     /** The handler's time ends when it replies or returns, whichever comes first. */
     private <Q extends ApiMessage, S extends ApiMessage> void measure(
             ApiHandler<Q, S> handler, RequestCharges charges, RequestContext context, Q request, Reply<S> reply) {
+        long holdMs = holdMs(charges, context, request);
         if (request instanceof ProduceRequestData produce) {
             charges.chargeProduce(ThrottledApis.size(produce, context));
         }
         long startNanos = System.nanoTime();
         handler.handle(context.withQuota(charges), request, response -> {
             charges.chargeTime(System.nanoTime() - startNanos);
-            int throttleMs = charges.finish(metrics);
+            int throttleMs = (int) (charges.finish(metrics) - holdMs);
             if (throttleMs > 0) {
                 ThrottledApis.setThrottleTime(response, context.version(), throttleMs);
             }
-            reply.complete(response);
+            if (holdMs == 0) {
+                reply.complete(response);
+            } else {
+                ClientConnection connection = context.connection();
+                connection.eventLoop().execute(() -> connection.schedule(() -> reply.complete(response), holdMs));
+            }
         });
         charges.chargeTime(System.nanoTime() - startNanos);
+    }
+
+    /**
+     * Muting does not slow a client that connects anew for each request, so its acknowledgement waits for its debt. The wait ends well before
+     * the client would send the records again.
+     */
+    private static long holdMs(RequestCharges charges, RequestContext context, ApiMessage request) {
+        return request instanceof ProduceRequestData produce
+                        && produce.acks() != 0
+                        && !context.connection().wasMuted()
+                ? Math.min(charges.produceDebtMs(), Math.max(0, Math.min(MAX_HOLD_MS, produce.timeoutMs() / 2)))
+                : 0;
     }
 }

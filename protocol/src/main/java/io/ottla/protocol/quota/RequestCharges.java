@@ -41,6 +41,11 @@ final class RequestCharges implements RequestQuota {
         this.mute = mute;
     }
 
+    /** How long the client would have to wait for what it has produced before. */
+    long produceDebtMs() {
+        return limits.apply(QuotaType.PRODUCE).map(limit -> charge(limit, 0)).orElse(0L);
+    }
+
     void chargeProduce(int bytes) {
         limits.apply(QuotaType.PRODUCE).ifPresent(limit -> throttle(limit, charge(limit, bytes)));
     }

@@ -13,6 +13,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -41,6 +42,11 @@ public final class QuotaCommand extends CommandGroup {
             @Mixin QuotaEntityOptions options,
             @Mixin ClusterOptions cluster) {
         ClientQuotaEntity entity = options.required();
+        if (Objects.toString(entity.entries().get(ClientQuotaEntity.USER)).startsWith("Group:")) {
+            console.err()
+                    .println(
+                            "warning: quotas do not apply to groups, so this limits only a user of that name; use --default-user to limit every user");
+        }
         List<Op> changes = new ArrayList<>();
         KeyValues.parseAll("quota set", values)
                 .forEach((key, text) -> changes.add(new Op(key, Quotas.value(key, text))));

@@ -66,6 +66,8 @@ class QuotasOnNodeTest {
         run(0, "quota delete --user bob --default-client-id");
         assertThat(run(1, "quota delete --user bob --default-client-id")).contains("no such quota");
         assertThat(run(2, "quota set --user bob request_percentage=1MB")).contains("not a number");
+        assertThat(run(0, "quota set --user Group:billing producer_byte_rate=1"))
+                .contains("do not apply to groups");
         assertThat(run(2, "quota set producer_byte_rate=1")).contains("--user");
     }
 
@@ -89,6 +91,24 @@ class QuotasOnNodeTest {
                 assertThat(read).isEqualTo(values);
             });
             assertThat(metric(consumer.metrics(), "fetch-throttle-time-max")).isPositive();
+        }
+    }
+
+    @Test
+    void aNewConnectionIsAcknowledgedOnlyWhenTheClientsDebtIsPaid() {
+        run(0, "topic create script");
+        run(0, "quota set --client-id script producer_byte_rate=10000");
+        sendByNewProducer("x".repeat(40_000));
+
+        // The response has waited for the debt, so it tells only of what its own record added.
+        assertThat(sendByNewProducer("x")).isLessThan(100);
+    }
+
+    /** Returns the throttle time of the response. */
+    private static double sendByNewProducer(String value) {
+        try (var producer = new KafkaProducer<>(client("script"), new StringSerializer(), new StringSerializer())) {
+            assertThat(producer.send(new ProducerRecord<>("script", value))).succeedsWithin(WITHIN);
+            return metric(producer.metrics(), "produce-throttle-time-max");
         }
     }
 
