@@ -14,9 +14,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +86,34 @@ class MemberDeliveryTest {
         request(forwarded ? other : owner, records, "*/*").close();
         await().until(() -> committed() == 1);
         assertThat(offsets(owner, records)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aForwardedReadEndsWhenItsClientHasLeft() throws IOException {
+        produce(1, 1);
+        String records = member("me", true) + "/records";
+        assertThat(offsets(owner, records + "?timeout_ms=20000")).containsExactly(0L);
+        try (Socket waiting = request(other, records + "?timeout_ms=50000", "*/*")) {
+            // The read has begun once it has committed the response before it.
+            await().until(() -> committedInGroup() == 1 && waiting.isConnected());
+        }
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> offsets(owner, records + "?timeout_ms=0").isEmpty());
+    }
+
+    @Test
+    void aCommitByAMemberThatHasNotJoinedIsAConflict() {
+        produce(1, 1);
+        assertThat(offsets(owner, member("a", false) + "/records?timeout_ms=20000"))
+                .containsExactly(0L);
+
+        RestClient.Answer answer = owner.client()
+                .post(
+                        member("b", false) + "/offsets",
+                        json("{'offsets':[{'topic_name':'" + name + "','partition_id':0,'offset':1}]}"));
+
+        assertThat(answer.status()).as(answer.raw().body()).isEqualTo(409);
     }
 
     @Test
@@ -402,6 +433,15 @@ class MemberDeliveryTest {
                 .json()
                 .at("/offsets/0/offset")
                 .asLong(-1);
+    }
+
+    /** Asks the broker, because the member may be busy. */
+    private long committedInGroup() throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            return admin.listConsumerGroupOffsets(name).partitionsToOffsetAndMetadata().get().values().stream()
+                    .mapToLong(OffsetAndMetadata::offset)
+                    .sum();
+        }
     }
 
     private static List<Long> offsets(ProxyNode node, String records) {

@@ -3,6 +3,7 @@ package io.ottla.http.rest.kafka;
 import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
 import java.util.concurrent.CompletionException;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -15,6 +16,7 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -27,6 +29,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 public final class KafkaFailures {
     private static final int TOPIC_OR_PARTITION_UNKNOWN = 40403;
     private static final int BAD_REQUEST_FROM_BROKER = 40002;
+    private static final int CONFLICT = 40903;
     private static final int INVALID_TOPIC = 42206;
     private static final int KAFKA_ERROR = 50002;
     private static final int KAFKA_RETRIABLE_ERROR = 50003;
@@ -63,6 +66,9 @@ public final class KafkaFailures {
         }
         if (failure instanceof GroupIdNotFoundException) {
             return HttpError.of(404, message);
+        }
+        if (failure instanceof CommitFailedException || failure instanceof RebalanceInProgressException) {
+            return HttpError.coded(CONFLICT, "The member is not in its group at the moment; read, then commit again");
         }
         if (isBadRequest(failure)) {
             return HttpError.coded(BAD_REQUEST_FROM_BROKER, message);

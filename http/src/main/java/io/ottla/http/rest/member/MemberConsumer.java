@@ -263,7 +263,9 @@ public final class MemberConsumer implements GroupClient {
                     payload += Math.max(1, RecordSize.payload(record));
                     total += RecordSize.total(record);
                     response.set(ReadMemory.COPIES * total);
-                } else if (leftNanos == 0 || receipt.local().isClientGone()) {
+                } else if (leftNanos == 0
+                        || receipt.local().isClientGone()
+                        || receipt.farClientGone().getAsBoolean()) {
                     break;
                 }
             }

@@ -7,6 +7,7 @@ import akka.http.javadsl.model.Query;
 import akka.http.javadsl.model.Uri;
 import akka.http.javadsl.model.headers.RawHeader;
 import io.ottla.http.rest.member.state.MemberId;
+import io.ottla.http.rest.stream.StreamAnswer;
 import io.ottla.web.Delivery;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Receipts across nodes. Only the node with the client's connection knows whether a response arrived. It gives each
@@ -82,15 +84,23 @@ final class Receipts {
         Delivery local = call.exchange().delivery();
         return call.header(TICKET)
                 .filter(ticket -> isFromNode(call))
-                .map(ticket -> new Receipt(
-                        local,
-                        () -> ask(call, id, ticket, false),
-                        () -> ask(call, id, ticket, true)
-                                .thenApply(state -> !state.equals(Optional.of(Delivery.State.SENT)))))
+                .map(ticket -> ofForwarded(call, id, ticket))
                 .orElseGet(() -> new Receipt(
                         local,
                         () -> local.outcome().thenApply(Optional::of),
-                        () -> CompletableFuture.completedFuture(local.isBroken())));
+                        () -> CompletableFuture.completedFuture(local.isBroken()),
+                        () -> false));
+    }
+
+    /** A stream needs no questions about its client, because its end reaches this node. */
+    private Receipt ofForwarded(Call call, MemberId id, String ticket) {
+        Supplier<CompletionStage<Boolean>> broken =
+                () -> ask(call, id, ticket, true).thenApply(state -> !state.equals(Optional.of(Delivery.State.SENT)));
+        return new Receipt(
+                call.exchange().delivery(),
+                () -> ask(call, id, ticket, false),
+                broken,
+                StreamAnswer.isWanted(call) ? () -> false : new FarClient(broken));
     }
 
     Endpoint endpoint() {
