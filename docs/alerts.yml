@@ -88,6 +88,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: '{{ $value }} streams groups on {{ $labels.instance }} get no tasks; ottla cluster health says why'}
+      - alert: OttlaMemoryShareFull
+        expr: ottla_warnings{kind="memory"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: 'groups or producers nearly fill their share of the heap on {{ $labels.instance }}; ottla cluster health says whose'}
       - alert: OttlaRetentionFailing
         expr: ottla_warnings{kind="retention"} > 0
         for: 15m

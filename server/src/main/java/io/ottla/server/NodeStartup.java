@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.actors.health.ProducerWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
@@ -215,6 +216,7 @@ final class NodeStartup {
                 context -> tiers.create(context, options.dataDir()),
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
+        Warnings.of(node.system()).add(new ProducerWarnings(node.disks().producers(), Clock.systemUTC()));
         return broker;
     }
 

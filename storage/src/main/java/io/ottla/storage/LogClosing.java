@@ -29,6 +29,7 @@ final class LogClosing {
     /** Has a copy know the producers of its original, which has no batches of some any more, so that none were copied. */
     static void takeOverProducers(LogState original, LogState copy, LogWriter writer, long nowMs) throws IOException {
         copy.producers = original.producers;
+        copy.producersChanged(nowMs);
         if (!copy.producers.isEmpty() && copy.segments.active().size() > 0) {
             // A recovery believes what is known of producers only where a segment starts.
             writer.roll(nowMs);

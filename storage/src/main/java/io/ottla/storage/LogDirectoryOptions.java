@@ -1,14 +1,22 @@
 package io.ottla.storage;
 
+import io.ottla.storage.producer.ProducerMemory;
+
 /**
  * Settings of a log directory.
  *
  * @param maxOpenFiles most files held open while idle
  * @param maxProducersPerLog most producers remembered for one partition; beyond it the one silent longest is forgotten
+ * @param producerMemory the bound on the producers of all logs, which the directories of a node share
  */
-public record LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog) {
+public record LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog, ProducerMemory producerMemory) {
     /** 10,000 files, 100,000 producers. */
     public static final LogDirectoryOptions DEFAULT = new LogDirectoryOptions(10_000, 100_000);
+
+    /** Without a bound on the producers of all logs together. */
+    public LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog) {
+        this(maxOpenFiles, maxProducersPerLog, new ProducerMemory(Long.MAX_VALUE));
+    }
 
     /** Refuses bounds that leave no room to work. */
     public LogDirectoryOptions {

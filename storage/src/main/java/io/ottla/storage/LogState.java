@@ -4,6 +4,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.ProducerMemory;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ final class LogState {
     final SealedSegments sealed;
     final LogFlush flush;
     final Truncations truncations = new Truncations();
+    final ProducerMemory.Account producerMemory;
 
     // Written by the log's single writer, read by whoever plans a compaction.
     volatile LogConfig config;
@@ -63,6 +65,7 @@ final class LogState {
         this.sealed = sealed;
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
+        this.producerMemory = context.options().producerMemory().new Account(partition);
         this.startOffset = loaded.startOffset();
         this.endOffset = loaded.endOffset();
         this.highWatermark = Math.max(startOffset, Math.min(opening.highWatermark(), endOffset));
@@ -96,11 +99,18 @@ final class LogState {
         context.checkpoints().lowerRecoveryPoint(log.partition, log.flush.flushedOffset());
         // Many logs are opened at once and most of them wait: each opens its files again when it is used.
         log.segments.evict();
+        log.producersChanged(nowMs);
         return log;
     }
 
     LogView view() {
         return view;
+    }
+
+    /** Counts the producers for the node, which may make the log forget some. */
+    void producersChanged(long nowMs) {
+        producers.setTime(nowMs);
+        producerMemory.update(producers);
     }
 
     LeaderEpochs epochs() {

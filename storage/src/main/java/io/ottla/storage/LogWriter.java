@@ -40,7 +40,9 @@ final class LogWriter {
             undo(failure, abortedBefore);
             return false;
         }
+        log.producers.setTime(nowMs);
         chunk.applyTo(log.producers);
+        log.producerMemory.update(log.producers);
         log.flush.appended(bytes.remaining(), nowMs);
         log.segments.active().written(bytes, log.config.indexIntervalBytes(), nowMs);
         log.endOffset = chunk.lastOffset() + 1;

@@ -134,7 +134,7 @@ public final class PartitionLog implements AutoCloseable {
         if (chunk.bytes().remaining() < bytes.remaining()) {
             return new Rejected(Rejection.INVALID_RECORD, "a control batch has to be appended alone");
         }
-        Optional<AppendResult> decided = ProducerGate.check(chunk, append.origin(), log);
+        Optional<AppendResult> decided = ProducerGate.check(chunk, append, log);
         if (decided.isPresent()) {
             return decided.get();
         }
@@ -253,6 +253,8 @@ public final class PartitionLog implements AutoCloseable {
     public void expireProducers(long nowMs, long silenceMs) {
         requireOpen();
         log.producers.expire(nowMs, silenceMs);
+        log.producersChanged(nowMs);
+        log.producerMemory.forgetIdleIfCrowded(log.producers);
     }
 
     /** What could be compacted now; from any thread. Nothing where segments are being deleted at this moment, or where a hole would pass for compacted afterwards. */
@@ -386,6 +388,7 @@ public final class PartitionLog implements AutoCloseable {
             throw log.failed("closing", failure);
         } finally {
             log.segments.evict();
+            log.producerMemory.close();
         }
     }
 
@@ -395,9 +398,8 @@ public final class PartitionLog implements AutoCloseable {
      */
     public void abandon() {
         if (state == State.OPEN) {
-            state = State.ABANDONED;
             log.truncations.begin();
-            log.segments.markGone();
+            markGone();
         }
     }
 
@@ -423,6 +425,7 @@ public final class PartitionLog implements AutoCloseable {
     public void markGone() {
         state = State.ABANDONED;
         log.segments.markGone();
+        log.producerMemory.close();
     }
 
     static Rejected noSpace(Path directory) {

@@ -1,9 +1,11 @@
 package io.ottla.storage;
 
+import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.AppendResult.Appended;
 import io.ottla.storage.append.AppendResult.Rejected;
+import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.producer.SequenceCheck;
 import io.ottla.storage.producer.SequencedBatch;
@@ -15,14 +17,26 @@ final class ProducerGate {
     private ProducerGate() {}
 
     /** Empty when the chunk is to be written. */
-    static Optional<AppendResult> check(AppendChunk chunk, AppendOrigin origin, LogState log) {
+    static Optional<AppendResult> check(AppendChunk chunk, AppendContext append, LogState log) {
+        AppendOrigin origin = append.origin();
         for (SequencedBatch batch : chunk.sequenced()) {
             Optional<AppendResult> decided = decide(log.producers.check(batch, origin), log);
             if (decided.isPresent()) {
                 return decided;
             }
+            if (origin.isClient() && !log.producers.knows(batch.producerId()) && !hasRoom(log, append.nowMs())) {
+                return Optional.of(new Rejected(
+                        Rejection.TOO_MANY_PRODUCERS,
+                        "the node has no memory for another producer of " + log.partition
+                                + " until some are idle: reuse producers, or raise its heap in OTTLA_HEAP_OPTS"));
+            }
         }
         return chunk.marker().flatMap(marker -> decide(log.producers.check(marker, origin), log));
+    }
+
+    private static boolean hasRoom(LogState log, long nowMs) {
+        log.producers.setTime(nowMs);
+        return log.producerMemory.admitsAnother(log.producers);
     }
 
     private static Optional<AppendResult> decide(SequenceCheck check, LogState log) {

@@ -6,6 +6,7 @@ import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.TransactionGate;
 import io.ottla.actors.partition.state.mirror.Freeze;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
@@ -192,6 +193,9 @@ final class Leading extends LeaderRole {
 
     private void refuse(Partition.Append append, AppendResult.Rejected rejected, boolean behindRefused) {
         if (rejected.reason() == Rejection.NO_SPACE) {
+            log.refuseForNow(append, refused(rejected));
+        } else if (rejected.reason() == Rejection.TOO_MANY_PRODUCERS) {
+            LimitRefusals.PRODUCER_MEMORY.add();
             log.refuseForNow(append, refused(rejected));
         } else if (rejected.reason() == Rejection.OUT_OF_ORDER_SEQUENCE && behindRefused) {
             log.refuseForNow(append, BEHIND_REFUSED);

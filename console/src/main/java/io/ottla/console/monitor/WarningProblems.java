@@ -121,6 +121,11 @@ public final class WarningProblems {
                         Diagnosis.WARNING,
                         "A streams group gets no tasks",
                         "Create or repair the topics; the group is then assigned.");
+            case "memory" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "A share of the heap is nearly full",
+                        "Stop the program that fills it, delete unused groups, or raise the heap.");
             case "tiered_storage" ->
                 new Wording(
                         Diagnosis.WARNING,

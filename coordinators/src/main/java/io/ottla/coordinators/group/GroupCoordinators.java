@@ -15,6 +15,8 @@ import io.ottla.coordinators.group.state.SeparateContexts;
 import io.ottla.coordinators.group.state.share.StateJob;
 import io.ottla.coordinators.runtime.Coordinators;
 import io.ottla.coordinators.runtime.EntityList;
+import io.ottla.coordinators.runtime.UserCommand;
+import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The way to the groups that this node coordinates; usable from any thread. */
 public final class GroupCoordinators {
@@ -73,7 +76,16 @@ public final class GroupCoordinators {
 
     /** Has a command carried out by its group, or refused with the error for a client that must look elsewhere or come again. */
     public void tell(GroupCommand command) {
-        if (command.groupId().length() > MAX_GROUP_ID_CHARS) {
+        send(command);
+    }
+
+    /** The same for a command that may add to the group, at this principal's cost. */
+    public void tell(KafkaPrincipal principal, GroupCommand command) {
+        send(new UserCommand(principal, command));
+    }
+
+    private void send(CoordinatorCommand command) {
+        if (command.entityId().length() > MAX_GROUP_ID_CHARS) {
             command.refuse(Errors.INVALID_GROUP_ID);
         } else {
             coordinators.tell(command);

@@ -118,10 +118,15 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     private Behavior<Command> onExecute(Execute execute) {
         executed++;
         return step(() -> {
-            if (memory.admits(execute.command())) {
-                turns.execute(execute.command(), moments.now());
+            CoordinatorCommand command = execute.command();
+            if (command instanceof UserCommand ofUser) {
+                memory.usedBy(ofUser.principal());
+                command = ofUser.command();
+            }
+            if (memory.admits(command)) {
+                turns.execute(command, moments.now());
             } else {
-                execute.command().refuse(Errors.POLICY_VIOLATION);
+                command.refuse(Errors.POLICY_VIOLATION);
             }
         });
     }

@@ -9,6 +9,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.runtime.Coordinators;
+import io.ottla.coordinators.runtime.UserCommand;
+import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.transaction.state.MarkersDue;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
@@ -20,6 +22,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** The way to the transactional ids that this node coordinates; usable from any thread. */
 public final class TransactionCoordinators {
@@ -88,6 +91,15 @@ public final class TransactionCoordinators {
 
     /** Has a command carried out, or refused with the error for a client that must look elsewhere or come again. */
     public void tell(TransactionCommand command) {
+        send(command);
+    }
+
+    /** The same for a command that may create the transactional id, at this principal's cost. */
+    public void tell(KafkaPrincipal principal, TransactionCommand command) {
+        send(new UserCommand(principal, command));
+    }
+
+    private void send(CoordinatorCommand command) {
         if (command.entityId().isEmpty() || command.entityId().length() > MAX_ID_CHARS) {
             command.refuse(Errors.INVALID_REQUEST);
         } else {

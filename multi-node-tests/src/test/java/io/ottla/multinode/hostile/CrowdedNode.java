@@ -52,10 +52,14 @@ record CrowdedNode(Path folder, String logins, String nodes) {
 
     /** The settings of Alice's Kafka clients. */
     static Map<String, Object> alice() {
+        return login("alice");
+    }
+
+    static Map<String, Object> login(String user) {
         return Map.of(
                 "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", PLAIN + "username=\"alice\" password=\"" + PASSWORD + "\";");
+                "sasl.jaas.config", PLAIN + "username=\"" + user + "\" password=\"" + PASSWORD + "\";");
     }
 
     static String basic(String user, String password) {

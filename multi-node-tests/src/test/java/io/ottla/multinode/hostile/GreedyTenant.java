@@ -33,21 +33,13 @@ import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.DescribeConfigsRequestData;
-import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.DescribeConfigsRequest;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.StreamsGroupHeartbeatRequest;
 import org.apache.kafka.common.utils.Utils;
 
 /** What Mallory does with her own topics and groups. Each act checks its own answers, and Alice's where she needs what Mallory holds. */
-record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
+record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser alice) {
     static final int MAX_MEMBERS = 6;
 
     /** One batch of a few KB has 400 records of 900 KB. */
@@ -100,20 +92,18 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
 
     Map<String, Runnable> acts() {
         Map<String, Runnable> acts = new TreeMap<>(new ExpandingSchemas(bootstrap, mallory, alice).acts());
+        acts.putAll(new HoardingClients(bootstrap, logins, alice).acts());
         acts.put("searches", this::searchesAtOnce);
         acts.put("a giant record", this::readsAGiantRecordOnEveryRoute);
         acts.put("a member", this::readsManyRecordsAsAMember);
         acts.put("queues", this::worksOnQueues);
         acts.put("compaction", this::hasAGiantRecordCompacted);
         acts.put("recompression", this::hasAGiantRecordRecompressed);
-        acts.put("a topology", this::joinsWithTooManyTasks);
         acts.put("a JSON tree", this::readsAWideDocument);
         acts.put("wide bodies", this::producesWideDocuments);
         acts.put("stalled streams", this::opensStreamsAndReadsNothing);
         acts.put("all members", this::takesAllMembers);
         acts.put("long subscriptions", this::subscribesToManyTopics);
-        acts.put("many groups", this::commitsUnderEverNewGroupNames);
-        acts.put("repeated names", this::namesOneTopicManyTimes);
         acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
         acts.put("quotas", this::exceedsHerQuotas);
         return acts;
@@ -232,40 +222,6 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
         assertThat(JavaClients.ends(bootstrap, topic)).containsValue(0L);
     }
 
-    private void joinsWithTooManyTasks() {
-        String topic = "tenant-" + System.nanoTime();
-        JavaClients.createTopic(bootstrap, topic, 100, Map.of());
-        StreamsGroupHeartbeatRequestData join = new StreamsGroupHeartbeatRequestData()
-                .setGroupId(topic)
-                .setMemberId("m")
-                .setProcessId("p")
-                .setRebalanceTimeoutMs(30_000)
-                .setActiveTasks(List.of())
-                .setStandbyTasks(List.of())
-                .setWarmupTasks(List.of())
-                .setTopology(new StreamsGroupHeartbeatRequestData.Topology()
-                        .setSubtopologies(IntStream.range(0, 2_000)
-                                .mapToObj(id -> new StreamsGroupHeartbeatRequestData.Subtopology()
-                                        .setSubtopologyId(String.valueOf(id))
-                                        .setSourceTopics(List.of(topic)))
-                                .toList()));
-        RequestHeader header = new RequestHeader(ApiKeys.STREAMS_GROUP_HEARTBEAT, (short) 0, "raw", 0);
-        byte[] request = Utils.toArray(
-                new StreamsGroupHeartbeatRequest.Builder(join).build((short) 0).serializeWithHeader(header));
-
-        try (Admin admin = JavaClients.admin(bootstrap);
-                RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
-            // This waits until the group has a coordinator.
-            JavaClients.get(admin.listConsumerGroupOffsets(topic).all());
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                connection.request(request);
-                assertThat(AbstractResponse.parseResponse(connection.response(), header)
-                                .toString())
-                        .contains("200000 tasks, but a group may have");
-            });
-        }
-    }
-
     private void readsAWideDocument() {
         HttpResponse<String> response =
                 mallory.call("GET", "$C/topics/" + TREE + "/records?from=beginning&live=false", "");
@@ -316,64 +272,6 @@ record GreedyTenant(String bootstrap, HttpUser mallory, HttpUser alice) {
 
         alice.call("DELETE", path + "/m", "");
         members.forEach(member -> mallory.call("DELETE", member, ""));
-    }
-
-    private void commitsUnderEverNewGroupNames() {
-        String topic = "tenant-" + System.nanoTime();
-        JavaClients.createTopic(bootstrap, topic, 50, Map.of());
-        Map<TopicPartition, OffsetAndMetadata> offsets = IntStream.range(0, 50)
-                .boxed()
-                .collect(Collectors.toMap(
-                        number -> new TopicPartition(topic, number),
-                        number -> new OffsetAndMetadata(0, "m".repeat(4_000))));
-        List<String> groups = new ArrayList<>();
-        try (Admin admin = JavaClients.admin(bootstrap)) {
-            assertThatThrownBy(() -> {
-                        while (groups.size() < 2_000) {
-                            String group = topic + "-" + groups.size();
-                            JavaClients.get(admin.alterConsumerGroupOffsets(group, offsets)
-                                    .all());
-                            groups.add(group);
-                        }
-                    })
-                    .hasStackTraceContaining("PolicyViolationException");
-            try (Consumer<String, String> consumer =
-                    JavaClients.consumer(bootstrap, Map.of("group.id", topic, "group.protocol", "consumer"))) {
-                consumer.subscribe(IntStream.range(0, 2_000)
-                        .mapToObj(number -> "t".repeat(200) + number)
-                        .toList());
-                assertThatThrownBy(() -> consumer.poll(PATIENCE)).hasStackTraceContaining("PolicyViolationException");
-            }
-
-            JavaClients.get(
-                    admin.alterConsumerGroupOffsets(groups.get(0), offsets).all());
-            JavaClients.get(admin.alterConsumerGroupOffsets(
-                            "alice-" + topic, Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
-                    .all());
-            JavaClients.get(admin.deleteConsumerGroups(groups).all());
-            JavaClients.get(admin.alterConsumerGroupOffsets(topic, offsets).all());
-        }
-    }
-
-    private void namesOneTopicManyTimes() {
-        var resource = new DescribeConfigsRequestData.DescribeConfigsResource()
-                .setResourceType(ConfigResource.Type.TOPIC.id())
-                .setResourceName(TYPED)
-                .setConfigurationKeys(null);
-        DescribeConfigsRequestData describe = new DescribeConfigsRequestData()
-                .setIncludeSynonyms(true)
-                .setIncludeDocumentation(true)
-                .setResources(Collections.nCopies(30_000, resource));
-        RequestHeader header = new RequestHeader(ApiKeys.DESCRIBE_CONFIGS, (short) 4, "raw", 0);
-
-        try (RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
-            connection.request(Utils.toArray(new DescribeConfigsRequest.Builder(describe)
-                    .build((short) 4)
-                    .serializeWithHeader(header)));
-            assertThat(AbstractResponse.parseResponse(connection.response(), header)
-                            .errorCounts())
-                    .containsExactly(Map.entry(Errors.NONE, 9));
-        }
     }
 
     private void subscribesToManyTopics() {

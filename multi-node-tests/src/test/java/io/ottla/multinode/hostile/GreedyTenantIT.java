@@ -43,7 +43,10 @@ class GreedyTenantIT {
     void anotherUserIsServedThroughoutAndAfterARestart() throws IOException, InterruptedException {
         String http = NODE.process().addresses().http();
         GreedyTenant tenant = new GreedyTenant(
-                NODE.bootstrap(), new HttpUser(SET_UP, http, "mallory"), new HttpUser(SET_UP, http, "alice"));
+                NODE.bootstrap(),
+                SET_UP.logins(),
+                new HttpUser(SET_UP, http, "mallory"),
+                new HttpUser(SET_UP, http, "alice"));
         JavaClients.createTopic(NODE.bootstrap(), "orders", 1, Map.of());
         tenant.prepare();
         List<String> acts = new ArrayList<>(tenant.acts().keySet());

@@ -20,7 +20,9 @@ public enum LimitRefusals {
     /** An HTTP call is over a quota of bytes. */
     HTTP_QUOTA,
     /** Groups and transactional ids fill their share of the heap. */
-    COORDINATOR_MEMORY;
+    COORDINATOR_MEMORY,
+    /** Idempotent producers fill their share of the heap. */
+    PRODUCER_MEMORY;
 
     @SuppressWarnings("ImmutableEnumChecker") // The heap and the threads belong to the process, and so do their counts.
     private final LongAdder count = new LongAdder();

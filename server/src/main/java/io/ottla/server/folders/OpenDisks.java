@@ -9,6 +9,7 @@ import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.ProducerMemory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,11 @@ public final class OpenDisks implements AutoCloseable {
     private final List<Path> logDirs;
     private final Disks disks;
     private final long cleanShutdownEpoch;
+    private final ProducerMemory producers;
     private long closingEpoch = CleanShutdown.NOT_CLEAN;
 
-    private OpenDisks(List<Path> logDirs, Disks disks, long cleanShutdownEpoch) {
+    private OpenDisks(List<Path> logDirs, Disks disks, long cleanShutdownEpoch, ProducerMemory producers) {
+        this.producers = producers;
         this.logDirs = logDirs;
         this.disks = disks;
         this.cleanShutdownEpoch = cleanShutdownEpoch;
@@ -38,7 +41,9 @@ public final class OpenDisks implements AutoCloseable {
      */
     public static OpenDisks open(FoundFolders found, BrokerSettings settings) {
         LogDirectoryOptions options = new LogDirectoryOptions(
-                OpenFiles.idlePerDirectory(found.logDirs().size()), LogDirectoryOptions.DEFAULT.maxProducersPerLog());
+                OpenFiles.idlePerDirectory(found.logDirs().size()),
+                LogDirectoryOptions.DEFAULT.maxProducersPerLog(),
+                new ProducerMemory(Runtime.getRuntime().maxMemory() / 4));
         List<LogDirectory> opened = new ArrayList<>();
         List<Path> logDirs = found.logDirs();
         List<Path> absent = new ArrayList<>(found.absent());
@@ -68,11 +73,16 @@ public final class OpenDisks implements AutoCloseable {
                 .toList());
         List<Path> usable = opened.stream().map(LogDirectory::path).toList();
         disks.registered().thenRunAsync(() -> CleanShutdown.remove(usable), disks.reads());
-        return new OpenDisks(logDirs, disks, cleanEpoch);
+        return new OpenDisks(logDirs, disks, cleanEpoch, options.producerMemory());
     }
 
     public Disks disks() {
         return disks;
+    }
+
+    /** The bound on the producers of all logs. */
+    public ProducerMemory producers() {
+        return producers;
     }
 
     /** The broker epoch of the last clean shutdown. */

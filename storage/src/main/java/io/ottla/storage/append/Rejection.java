@@ -26,6 +26,8 @@ public enum Rejection {
     TRANSACTION_COORDINATOR_FENCED(Errors.TRANSACTION_COORDINATOR_FENCED),
     /** A follower's batch does not continue its log. */
     UNEXPECTED_OFFSET(Errors.OFFSET_OUT_OF_RANGE),
+    /** The node has no memory for a further producer of this log; the batch may be sent again. */
+    TOO_MANY_PRODUCERS(Errors.KAFKA_STORAGE_ERROR),
     /** The disk is full; nothing was written, and the same append may be tried again. */
     NO_SPACE(Errors.KAFKA_STORAGE_ERROR);
 

@@ -9,6 +9,10 @@ final class ProducerEntry {
     short epoch = -1;
     int coordinatorEpoch = -1;
     long lastTimestampMs = -1;
+
+    /** When this node last appended for it; 0 if it was loaded. */
+    long seenMs;
+
     long transactionStart = NO_TRANSACTION;
 
     ProducerEntry(long producerId) {

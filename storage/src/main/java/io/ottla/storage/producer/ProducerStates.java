@@ -29,10 +29,26 @@ public final class ProducerStates {
     // In the order of last use, the one silent longest first.
     private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>(16, 0.75f, true);
     private final OpenTransactions transactions = new OpenTransactions();
+    private long loadedMs;
+    private long nowMs;
 
     /** No producers yet. */
     public ProducerStates(int maxProducers) {
         this.maxProducers = maxProducers;
+    }
+
+    /** What is appended from here on comes at this time of the day. */
+    public void setTime(long timeMs) {
+        loadedMs = loadedMs == 0 ? timeMs : loadedMs;
+        nowMs = timeMs;
+    }
+
+    long nowMs() {
+        return nowMs;
+    }
+
+    int size() {
+        return producers.size();
     }
 
     /** Whether the producer has state here. */
@@ -198,23 +214,38 @@ public final class ProducerStates {
     }
 
     private ProducerEntry entry(long producerId) {
-        ProducerEntry known = producers.get(producerId);
-        if (known != null) {
-            return known;
+        ProducerEntry entry = producers.get(producerId);
+        if (entry == null) {
+            if (producers.size() >= maxProducers) {
+                forgetOldest();
+            }
+            entry = new ProducerEntry(producerId);
+            producers.put(producerId, entry);
         }
-        if (producers.size() >= maxProducers) {
-            forgetOldest();
-        }
-        ProducerEntry created = new ProducerEntry(producerId);
-        producers.put(producerId, created);
-        return created;
+        entry.seenMs = nowMs;
+        return entry;
     }
 
-    private void forgetOldest() {
+    /** Returns false if all are in a transaction. */
+    boolean forgetOldest() {
         for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
             if (!oldestFirst.next().inTransaction()) {
                 oldestFirst.remove();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Goes by the node's time where that is known, because a busy producer may write old timestamps. */
+    void forgetSilent(long silenceMs) {
+        for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
+            ProducerEntry entry = oldestFirst.next();
+            if (nowMs - (entry.seenMs == 0 ? Math.min(entry.lastTimestampMs, loadedMs) : entry.seenMs) < silenceMs) {
                 return;
+            }
+            if (!entry.inTransaction()) {
+                oldestFirst.remove();
             }
         }
     }

@@ -52,7 +52,7 @@ final class ConsumerGroupHeartbeatHandler
                 ask(context, request, cluster), answer -> reply.complete(response(answer)));
         Errors refusal = refusal(cluster, request);
         if (refusal == Errors.NONE) {
-            broker.groups().tell(heartbeat);
+            broker.groups().tell(context.caller().principal(), heartbeat);
         } else {
             Optional<String> words =
                     refusal == Errors.INVALID_REQUEST ? Optional.of("GroupId can't be empty.") : Optional.empty();

@@ -43,7 +43,7 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
         GroupCommand.Join join =
                 command(context, request, result -> reply.complete(response(context.version(), result)));
         if (access(broker, context).allows(Operation.READ, Resource.group(request.groupId()))) {
-            broker.groups().tell(join);
+            broker.groups().tell(context.caller().principal(), join);
         } else {
             join.refuse(Errors.GROUP_AUTHORIZATION_FAILED);
         }

@@ -55,18 +55,20 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
         }
         boolean knowsEpochs = context.version() >= MEMBER_EPOCHS_SINCE;
         broker.groups()
-                .tell(new GroupCommand.CommitOffsets(
-                        request.groupId(),
-                        request.memberId(),
-                        Optional.ofNullable(request.groupInstanceId()),
-                        request.generationIdOrMemberEpoch(),
-                        Optional.empty(),
-                        knowsEpochs,
-                        offsets.toCommit(),
-                        answer -> {
-                            offsets.complete(answer, error -> knowsEpochs ? error : forOldClients(error));
-                            reply.complete(response);
-                        }));
+                .tell(
+                        context.caller().principal(),
+                        new GroupCommand.CommitOffsets(
+                                request.groupId(),
+                                request.memberId(),
+                                Optional.ofNullable(request.groupInstanceId()),
+                                request.generationIdOrMemberEpoch(),
+                                Optional.empty(),
+                                knowsEpochs,
+                                offsets.toCommit(),
+                                answer -> {
+                                    offsets.complete(answer, error -> knowsEpochs ? error : forOldClients(error));
+                                    reply.complete(response);
+                                }));
     }
 
     /** Before version 9 (KIP-848) clients know neither the error of a group that does not exist nor that of an old epoch. */

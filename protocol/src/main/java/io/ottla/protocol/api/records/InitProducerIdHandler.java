@@ -67,6 +67,7 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
                 ? Optional.empty()
                 : Optional.of(new TransactionalProducer(request.producerId(), request.producerEpoch()));
         freshId.tell(
+                context.caller().principal(),
                 (fresh, answer) -> new TransactionCommand.Init(
                         request.transactionalId(), request.transactionTimeoutMs(), known, fresh, answer),
                 result -> reply.complete(failed(TransactionErrors.forInit(result.error(), context.version()))

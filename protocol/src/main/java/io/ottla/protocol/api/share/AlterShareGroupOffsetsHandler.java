@@ -76,10 +76,12 @@ final class AlterShareGroupOffsetsHandler
             response.responses().add(result);
         }
         broker.groups()
-                .tell(new ShareGroupCommand.Reset(
-                        request.groupId(),
-                        offsets,
-                        error -> reply.complete(error == Errors.NONE ? response : refused(error))));
+                .tell(
+                        context.caller().principal(),
+                        new ShareGroupCommand.Reset(
+                                request.groupId(),
+                                offsets,
+                                error -> reply.complete(error == Errors.NONE ? response : refused(error))));
     }
 
     private static Errors fault(RequestContext context, Optional<TopicImage> topic, int partition, long offset) {

@@ -54,8 +54,10 @@ final class ShareGroupHeartbeatHandler
                 .ifPresentOrElse(
                         refusal -> reply.complete(response(HeartbeatAnswer.refused(refusal))),
                         () -> broker.groups()
-                                .tell(new ShareGroupCommand.Heartbeat(
-                                        request.groupId(), ask, answer -> reply.complete(response(answer)))));
+                                .tell(
+                                        context.caller().principal(),
+                                        new ShareGroupCommand.Heartbeat(
+                                                request.groupId(), ask, answer -> reply.complete(response(answer)))));
     }
 
     private static Optional<GroupError> refusal(ClusterView cluster, ShareHeartbeat ask) {

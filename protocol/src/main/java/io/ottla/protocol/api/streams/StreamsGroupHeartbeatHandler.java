@@ -59,11 +59,13 @@ final class StreamsGroupHeartbeatHandler
                 .ifPresentOrElse(
                         refusal -> reply.complete(refused(refusal)),
                         () -> broker.groups()
-                                .tell(new StreamsGroupCommand.Heartbeat(
-                                        request.groupId(),
-                                        ask,
-                                        answer -> reply.complete(
-                                                response(context, request.groupId(), ask.memberId(), answer)))));
+                                .tell(
+                                        context.caller().principal(),
+                                        new StreamsGroupCommand.Heartbeat(
+                                                request.groupId(),
+                                                ask,
+                                                answer -> reply.complete(response(
+                                                        context, request.groupId(), ask.memberId(), answer)))));
     }
 
     private static Optional<GroupError> malformed(StreamsGroupHeartbeatRequestData request) {

@@ -42,6 +42,7 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequestData, EndTxnRespons
         TransactionalProducer producer = new TransactionalProducer(request.producerId(), request.producerEpoch());
         boolean bumps = context.version() >= BUMPS_EPOCH_SINCE;
         freshId.tell(
+                context.caller().principal(),
                 (fresh, answer) -> new TransactionCommand.End(id, producer, request.committed(), bumps, fresh, answer),
                 result -> reply.complete(response(context.version(), result)));
     }

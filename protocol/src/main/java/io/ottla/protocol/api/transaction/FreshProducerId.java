@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /** Sends a command to the transaction coordinator, and retries with a new producer id if the command needs one. */
 public final class FreshProducerId {
@@ -21,12 +22,15 @@ public final class FreshProducerId {
     }
 
     /** Tells it the command that is made with an id or none. */
-    public void tell(BiFunction<OptionalLong, Reply<InitResult>, TransactionCommand> command, Reply<InitResult> reply) {
-        broker.transactions().tell(command.apply(OptionalLong.empty(), first -> {
+    public void tell(
+            KafkaPrincipal principal,
+            BiFunction<OptionalLong, Reply<InitResult>, TransactionCommand> command,
+            Reply<InitResult> reply) {
+        broker.transactions().tell(principal, command.apply(OptionalLong.empty(), first -> {
             if (first.needsFreshId()) {
                 broker.producerIds().next().whenComplete((id, failure) -> {
                     if (failure == null) {
-                        broker.transactions().tell(command.apply(OptionalLong.of(id), reply));
+                        broker.transactions().tell(principal, command.apply(OptionalLong.of(id), reply));
                     } else {
                         reply.complete(failedLater(LaterReply.errorOf(api, failure)));
                     }

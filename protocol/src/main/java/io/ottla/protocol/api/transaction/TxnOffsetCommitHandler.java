@@ -68,7 +68,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
         };
         verify(context, request, error -> {
             if (error == Errors.NONE) {
-                broker.groups().tell(command(request, offsets, respond));
+                broker.groups().tell(context.caller().principal(), command(request, offsets, respond));
             } else {
                 respond.complete(OffsetsAnswer.failed(asCoordinatorError(error)));
             }

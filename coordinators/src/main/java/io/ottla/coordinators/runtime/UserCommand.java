@@ -1,0 +1,18 @@
+package io.ottla.coordinators.runtime;
+
+import io.ottla.coordinators.runtime.state.CoordinatorCommand;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/** A command on its way to the entity's actor, with the principal whose share of the {@link EntityMemory} it may use. */
+public record UserCommand(KafkaPrincipal principal, CoordinatorCommand command) implements CoordinatorCommand {
+    @Override
+    public String entityId() {
+        return command.entityId();
+    }
+
+    @Override
+    public void refuse(Errors error) {
+        command.refuse(error);
+    }
+}
