@@ -103,6 +103,7 @@ public final class LinkSync {
         topics.problems().forEach((topic, reason) -> problems.put(TOPIC + topic, reason));
         warnings.clear();
         topics.untiered().forEach((topic, reason) -> warnings.put(TOPIC + topic, reason));
+        topics.skipped().ifPresent(text -> warnings.put("topics", text));
         acls.warning().filter(text -> link.settings().syncsAcls()).ifPresent(text -> warnings.put("acls", text));
         warnings.putAll(offsetWarnings.endRound(all.stream()
                 .filter(mirror -> mirror.isLinked() && link.settings().syncsGroups())

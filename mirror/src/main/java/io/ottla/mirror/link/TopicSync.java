@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -34,6 +35,8 @@ public final class TopicSync {
 
     private final Map<String, String> untiered = new TreeMap<>();
 
+    private Optional<String> skipped = Optional.empty();
+
     public TopicSync(Link link, LinkAdmin source, LinkAdmin target) {
         this.link = link;
         this.settings = link.settings();
@@ -51,11 +54,15 @@ public final class TopicSync {
         return untiered;
     }
 
+    /** The warning about topics that {@link #selected} has left out although they match. */
+    Optional<String> skipped() {
+        return skipped;
+    }
+
     public List<String> selected() {
-        return source.topicNames().stream()
-                .filter(settings::selectsTopic)
-                .sorted()
-                .toList();
+        Set<String> names = source.topicNames();
+        skipped = settings.skippedTopics(names);
+        return names.stream().filter(settings::selectsTopic).sorted().toList();
     }
 
     /** The arguments that create a mirror, for those of the topics that can have one. Changes nothing. */

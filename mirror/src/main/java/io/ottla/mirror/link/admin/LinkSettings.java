@@ -28,6 +28,9 @@ public final class LinkSettings {
     private static final String UNSCOPED = "0.1.0";
     private static final String SCHEMAS = "_schemas";
     private static final String SUBJECT_ACL_PREFIX = "subject:";
+    private static final Pattern OF_BROKERS =
+            Pattern.compile("__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata)");
+    private static final int NAMED_MAX = 10;
     private static final ConfigDef.Importance ANY = ConfigDef.Importance.MEDIUM;
     private static final ConfigDef OWN = new ConfigDef()
             .define("topics", ConfigDef.Type.STRING, "", ANY, "")
@@ -116,6 +119,22 @@ public final class LinkSettings {
 
     public boolean selectsTopic(String topic) {
         return !topic.startsWith("__") && !topic.startsWith("_ottla_") && topics.test(topic);
+    }
+
+    /** Names the topics that match the patterns and are never mirrored, apart from the state of the brokers themselves. */
+    public Optional<String> skippedTopics(Set<String> atSource) {
+        List<String> skipped = atSource.stream()
+                .filter(topic ->
+                        topic.startsWith("__") && !OF_BROKERS.matcher(topic).matches() && topics.test(topic))
+                .sorted()
+                .toList();
+        if (skipped.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("topics whose names begin with __ are never mirrored, so these stay behind: "
+                + String.join(", ", skipped.subList(0, Math.min(skipped.size(), NAMED_MAX)))
+                + (skipped.size() > NAMED_MAX ? " and " + (skipped.size() - NAMED_MAX) + " more" : "")
+                + "; create those that clients need here, and add them all to topics.exclude");
     }
 
     public boolean selectsGroup(String group) {

@@ -10,6 +10,18 @@ import org.junit.jupiter.api.Test;
 
 class LinkSettingsTest {
     @Test
+    void namesTheTopicsThatMatchAndAreNeverMirrored() {
+        Set<String> topics = Set.of("orders", "__consumer_offsets", "__debezium-heartbeat.shop", "__other");
+
+        assertThat(new LinkSettings(Map.of("topics", ".*", "topics.exclude", "__other"))
+                        .skippedTopics(topics)
+                        .orElseThrow())
+                .contains("stay behind: __debezium-heartbeat.shop;");
+        assertThat(new LinkSettings(Map.of("topics", "orders,__consumer.*")).skippedTopics(topics))
+                .isEmpty();
+    }
+
+    @Test
     void selectsSchemasButNoInternalTopicOrArchive() {
         LinkSettings settings = new LinkSettings(Map.of("topics", "orders.*, a{1,2}, __.*"));
         assertThat(List.of("orders", "orders.cut", "aa", "aaa", "_schemas", "__consumer_offsets"))
