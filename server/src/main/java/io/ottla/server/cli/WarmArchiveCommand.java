@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -47,6 +49,9 @@ final class WarmArchiveCommand implements Callable<Integer> {
     /** The time that an interrupted warm-up gets to delete its files. */
     private static final long CLEAN_UP_MS = 10_000;
 
+    /** A warm-up that loads no class for so many seconds stands still. A starved one is slow, but keeps loading. */
+    private static final int STILL_SECONDS_MAX = 600;
+
     /** The default suits a launcher that waits: under systemd the real node starts only after this command. */
     @Option(names = "--limit-seconds", defaultValue = "300", description = "Give up after this time.")
     long limitSeconds;
@@ -59,12 +64,14 @@ final class WarmArchiveCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path dir = Files.createTempDirectory("ottla-warm");
-        within(Duration.ofSeconds(limitSeconds), () -> useEverything(dir));
+        LongSupplier loaded = ManagementFactory.getClassLoadingMXBean()::getTotalLoadedClassCount;
+        within(Duration.ofSeconds(limitSeconds), STILL_SECONDS_MAX, loaded, () -> useEverything(dir));
         return 0;
     }
 
-    /** Runs the work on a daemon thread, and interrupts it at the limit. */
-    static void within(Duration limit, Work work) throws InterruptedException {
+    /** Runs the work on a daemon thread. Interrupts it at the limit, or once its progress has not changed for so many seconds. */
+    static void within(Duration limit, int stillSecondsMax, LongSupplier progress, Work work)
+            throws InterruptedException {
         FutureTask<Boolean> task = new FutureTask<>(() -> {
             work.run();
             return true;
@@ -72,12 +79,29 @@ final class WarmArchiveCommand implements Callable<Integer> {
         Thread thread = new Thread(task, "ottla-warm-up");
         thread.setDaemon(true);
         thread.start();
+        long last = progress.getAsLong();
+        int stillSeconds = 0;
+        for (long seconds = 0; seconds < limit.toSeconds() && stillSeconds < stillSecondsMax; seconds++) {
+            if (endsWithinASecond(task)) {
+                return;
+            }
+            long now = progress.getAsLong();
+            stillSeconds = now == last ? stillSeconds + 1 : 0;
+            last = now;
+        }
+        task.cancel(true);
+        thread.join(CLEAN_UP_MS);
+        throw new CommandFailure(
+                stillSeconds < stillSecondsMax
+                        ? "the warm-up did not end within " + limit.toSeconds() + " s"
+                        : "the warm-up made no progress for " + stillSeconds + " s");
+    }
+
+    private static boolean endsWithinASecond(FutureTask<Boolean> task) throws InterruptedException {
         try {
-            task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            task.cancel(true);
-            thread.join(CLEAN_UP_MS);
-            throw new CommandFailure("the warm-up did not end within " + limit.toSeconds() + " s", late);
+            return task.get(1, TimeUnit.SECONDS);
+        } catch (TimeoutException running) {
+            return false;
         } catch (ExecutionException failed) {
             throw new CommandFailure("the warm-up failed: " + FailureMessages.of(failed), failed);
         }

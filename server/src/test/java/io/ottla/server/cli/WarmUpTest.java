@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -67,7 +68,8 @@ class WarmUpTest {
             }
         };
 
-        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofSeconds(2), standsStill))
+        assertThatThrownBy(() -> WarmArchiveCommand.within(
+                        Duration.ofSeconds(2), 1, new AtomicInteger()::incrementAndGet, standsStill))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessage("the warm-up did not end within 2 s");
 
@@ -76,8 +78,15 @@ class WarmUpTest {
     }
 
     @Test
+    void aWarmUpWithoutProgressEndsLongBeforeItsLimit() {
+        assertThatThrownBy(() ->
+                        WarmArchiveCommand.within(Duration.ofSeconds(30), 1, () -> 7, new CountDownLatch(1)::await))
+                .hasMessage("the warm-up made no progress for 1 s");
+    }
+
+    @Test
     void aFailureIsReportedWithoutItsClass() {
-        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofMinutes(1), () -> {
+        assertThatThrownBy(() -> WarmArchiveCommand.within(Duration.ofMinutes(1), 60, () -> 0, () -> {
                     throw new CommandFailure("the disk is full");
                 }))
                 .hasMessage("the warm-up failed: the disk is full");
