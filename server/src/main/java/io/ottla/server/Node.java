@@ -54,15 +54,11 @@ public final class Node implements AutoCloseable {
      */
     public static Node start(NodeOptions options) {
         try {
-            NodeSettings settings = NodeSettings.of(options);
-            PortClaims.check(options, settings, Roles.select(settings.broker()));
-            NodeParts.checkClients(settings.broker());
-            Roles.check(settings.broker());
+            NodeSettings settings = checkedSettings(options);
             FoundFolders.check(options, settings);
             // The listeners and the HTTP port may use the fetched certificate too.
             NodeCertificate.fetchIfInvited(settings.broker());
             checkSecurity(settings.broker());
-            HttpAccess.check(settings.broker());
             logWhatDoesNothing(settings);
             Exposure.of(options, settings.broker()).box().ifPresent(log::warn);
             FolderLock lock = FolderLock.take(FoundFolders.journal(options.dataDir()));
@@ -77,6 +73,27 @@ public final class Node implements AutoCloseable {
         } catch (RuntimeException failure) {
             throw startFailure(failure);
         }
+    }
+
+    /**
+     * Checks the settings, and the certificates that they name, as a start does. Creates no file and contacts no node.
+     *
+     * @throws StartFailure for the first mistake
+     */
+    public static void check(NodeOptions options) {
+        try {
+            checkSecurity(checkedSettings(options).broker());
+        } catch (RuntimeException failure) {
+            throw startFailure(failure);
+        }
+    }
+
+    private static NodeSettings checkedSettings(NodeOptions options) {
+        NodeSettings settings = NodeSettings.of(options);
+        PortClaims.check(options, settings, Roles.select(settings.broker()));
+        NodeParts.checkClients(settings.broker());
+        Roles.check(settings.broker());
+        return settings;
     }
 
     /** Where the Kafka port listens. */
@@ -210,6 +227,7 @@ public final class Node implements AutoCloseable {
     private static void checkSecurity(BrokerSettings settings) {
         NodeCertificate.load(settings);
         PortSecurity.load(settings).close();
+        HttpAccess.check(settings);
     }
 
     private static void logWhatDoesNothing(NodeSettings settings) {

@@ -6,10 +6,13 @@ import io.ottla.server.cli.output.Console;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -110,6 +113,33 @@ class OttlaCliTest {
     void treatsSenselessValuesAsWrongUsage(String command) {
         assertThat(cli.execute(command.split(" "))).isEqualTo(2);
         assertThat(cli.err()).startsWith("ottla: ").contains("--help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "num.partitions=3, true, the settings are valid",
+        "num.partition=3, false, num.partition",
+        "ottla.balance.mode=false, false, ottla.balance.mode",
+        "ottla.connect.heap=much, false, ottla.connect.heap",
+        "ottla.cluster.certificates=/no/such/folder, false, /no/such/folder"
+    })
+    void checksSettingsWithoutStartingANode(String setting, boolean valid, String said, @TempDir Path dir) {
+        String anyPort = "127.0.0.1:0";
+        Path data = dir.resolve("data");
+
+        int code = cli.execute(
+                "start",
+                "--check",
+                "--data=" + data,
+                "--kafka=" + anyPort,
+                "--http=" + anyPort,
+                "--akka=" + anyPort,
+                "--set",
+                setting);
+
+        assertThat(code == 0).as(cli.err()).isEqualTo(valid);
+        assertThat(valid ? cli.out() : cli.err()).contains(said);
+        assertThat(dir).isEmptyDirectory();
     }
 
     @Test

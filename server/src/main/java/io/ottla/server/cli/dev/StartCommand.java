@@ -2,6 +2,7 @@ package io.ottla.server.cli.dev;
 
 import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.clients.admin.Users;
+import io.ottla.server.Node;
 import io.ottla.server.NodeProcess;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.OttlaCommand;
@@ -42,6 +43,9 @@ public final class StartCommand implements Callable<Integer> {
     @Option(names = PASSWORD_FILE, paramLabel = "FILE", description = "A file with the password of --first-user.")
     private @Nullable Path passwordFile;
 
+    @Option(names = "--check", description = "Check the settings and certificates, and start nothing.")
+    private boolean check;
+
     @Mixin
     private NodeArguments arguments;
 
@@ -60,6 +64,11 @@ public final class StartCommand implements Callable<Integer> {
             options = options.withFirstUser(FirstUser.of(firstUser, password));
         } else if (passwordFile != null) {
             throw new UsageError(PASSWORD_FILE + " needs --first-user NAME");
+        }
+        if (check) {
+            Node.check(options);
+            console.out().println("the settings are valid");
+            return 0;
         }
         return NodeProcess.run(options, console.out(), Launcher.name(), ottla.verbose(), node -> {});
     }
