@@ -48,6 +48,39 @@ class LauncherTest {
     }
 
     @Test
+    void givesTheOptionsOfNodesToNoCommand() throws Exception {
+        box.environment.put("OTTLA_NODE_OPTS", "-Dport=9999 -XX:+UseG1GC");
+
+        assertThat(box.run("start").out()).contains("-Dport=9999").doesNotContain("-XX:+UseSerialGC");
+        assertThat(box.run("topic", "list").out()).isNotEmpty().doesNotContain("-Dport=9999");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2048, '', --config=plain.properties, 1g, false",
+        "2048, '', --config=connect.properties, 842m, false",
+        "2048, '', --config connect.properties, 842m, false",
+        "2048, '', --set ottla.connect.heap=1g, 469m, true",
+        "2048, '', --data with-plugins, 693m, false",
+        "2048, 0, --data with-plugins, 1g, false",
+        "4096, 4, --data=other, 768m, false",
+        "1024, '', --data=with-plugins, 170m, true"
+    })
+    void leavesRoomForConnectsWorkers(long limitMiB, String workers, String arguments, String heap, boolean warns)
+            throws Exception {
+        box.write("cgroup/memory.max", (limitMiB << 20) + "\n");
+        box.write("plain.properties", "# ottla.connect.heap=1g\n");
+        box.write("connect.properties", "ottla.connect.heap = 256m\n");
+        box.write("with-plugins/plugins/sink.jar", "");
+        box.environment.put("OTTLA_CONNECT_WORKERS", workers);
+
+        Result node = box.run(("start " + arguments).split(" ", -1));
+
+        assertThat(node.out()).contains("-Xmx" + heap);
+        assertThat(node.err().contains("Connect's workers need")).isEqualTo(warns);
+    }
+
+    @Test
     void letsTheUserChooseJvmOptions() throws Exception {
         box.environment.put("OTTLA_HEAP_OPTS", "-Xms2g -Xmx2g");
         box.environment.put("OTTLA_GC_OPTS", "-XX:+UseG1GC");
