@@ -11,7 +11,6 @@ import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.jmx.BrokerBeans;
-import io.ottla.web.metrics.SeriesLimits;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +70,7 @@ final class NodeBeans implements AutoCloseable {
         List<String> jvmOptions = ManagementFactory.getRuntimeMXBean().getInputArguments();
         unheededVariable(System.getenv(), jvmOptions)
                 .ifPresent(name -> log.warn(
-                        "{} has no effect: put the JVM's options for JMX into OTTLA_OPTS, as docs/monitoring.md shows",
+                        "{} has no effect: put the JVM's options for JMX into OTTLA_NODE_OPTS, as docs/monitoring.md shows",
                         name));
         if (!isWanted(settings.getString("ottla.jmx.beans"), jvmOptions)) {
             return Optional.empty();
@@ -125,11 +124,12 @@ final class NodeBeans implements AutoCloseable {
 
     private BrokerBeans opened() {
         if (beans == null) {
+            NodeStats stats = new NodeStats(system, node, sockets, metrics, tiers::admin);
             beans = BrokerBeans.open(
                     ManagementFactory.getPlatformMBeanServer(),
                     Broker.of(node).clusterId(),
-                    new NodeStats(system, node, sockets, metrics, tiers::admin),
-                    SeriesLimits.defaults(),
+                    stats,
+                    stats.limits(),
                     () -> System.nanoTime() - startNanos);
         }
         return beans;

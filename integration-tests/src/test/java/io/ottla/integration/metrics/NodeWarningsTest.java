@@ -173,12 +173,16 @@ class NodeWarningsTest {
     @Test
     void theAlertRulesAndTheManualNameSeriesThatExist() throws IOException {
         List<String> series = shown.scrape().lines();
-        List<String> selectors = find("(ottla_warnings\\{[^}]+}|\\b(?:kafka|process)_\\w+)", "alerts.yml");
+        List<String> selectors =
+                find("(ottla_warnings\\{[^}]+}|\\b(?:kafka|process|ottla_disk)_\\w+)", "alerts.yml").stream()
+                        .map(selector -> selector.replace("job=\"ottla\",", ""))
+                        .toList();
         List<String> rules = find("alert: (\\w+)", "alerts.yml");
 
         // Lag has a series only while a group has committed offsets.
         assertThat(selectors)
-                .filteredOn(selector -> !selector.equals("kafka_consumergroup_lag"))
+                .filteredOn(
+                        selector -> !selector.equals("kafka_consumergroup_lag_sum") && !selector.contains("placement"))
                 .isNotEmpty()
                 .allSatisfy(selector -> assertThat(series).as(selector).anyMatch(line -> line.startsWith(selector)));
         assertThat(find("(?m)^\\| `(\\w+)` \\|.*\\| `Ottla\\w+` \\|$", "monitoring.md"))

@@ -30,7 +30,9 @@ public final class Requirement {
             "nft",
             "nftables",
             "node",
-            "nodejs npm");
+            "nodejs npm",
+            "promtool",
+            "prometheus");
 
     /** conda-forge's packages for the programs that Debian lacks, or has too old. */
     private static final Map<String, String> CONDA_PACKAGES = Map.of(

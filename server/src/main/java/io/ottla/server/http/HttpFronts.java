@@ -19,7 +19,6 @@ import io.ottla.web.health.HealthCheck;
 import io.ottla.web.health.HealthRoutes;
 import io.ottla.web.metrics.MetricsRoutes;
 import io.ottla.web.metrics.NodeMetrics;
-import io.ottla.web.metrics.SeriesLimits;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -72,7 +71,7 @@ public final class HttpFronts {
         List<RouteSource> sources = new ArrayList<>();
         sources.add(new HealthRoutes(checks, new StopCheck(node, Warnings.of(system))));
         sources.add(new MetricsRoutes(
-                () -> NodeMetrics.registry(stats, SeriesLimits.defaults(), partMetrics.get()),
+                () -> NodeMetrics.registry(stats, stats.limits(), partMetrics.get()),
                 system.dispatchers().lookup(DispatcherSelector.blocking())));
         sources.addAll(parts);
         return sources;

@@ -33,6 +33,7 @@ import io.ottla.web.metrics.BrokerStats.Requests;
 import io.ottla.web.metrics.BrokerStats.Throttled;
 import io.ottla.web.metrics.BrokerStats.TopicTraffic;
 import io.ottla.web.metrics.BrokerStats.Traffic;
+import io.ottla.web.metrics.SeriesLimits;
 import io.ottla.web.metrics.ShareStats;
 import io.ottla.web.metrics.TierStats;
 import java.util.ArrayList;
@@ -94,6 +95,15 @@ public final class NodeStats implements BrokerStats {
                 broker.partitions().moveRates(),
                 Uptime::ms);
         this.groups = new GroupStats(broker, new HighWatermarks(broker, new RemoteHighWatermarks(links, sockets)));
+    }
+
+    /** How many series the node's settings allow. */
+    public SeriesLimits limits() {
+        var settings = broker.settings().get();
+        return new SeriesLimits(
+                settings.getInt("ottla.metrics.max.topics"),
+                settings.getInt("ottla.metrics.max.partitions"),
+                settings.getInt("ottla.metrics.max.group.offsets"));
     }
 
     @Override
@@ -182,11 +192,17 @@ public final class NodeStats implements BrokerStats {
 
     @Override
     public Disks disks() {
-        int failed = (int) broker.logDirs().describe().stream()
-                .filter(directory -> directory.failed())
-                .count();
+        int failed = 0;
+        Map<String, Volume> volumes = new HashMap<>();
+        for (var directory : broker.logDirs().describe()) {
+            if (directory.failed()) {
+                failed++;
+            } else if (directory.totalBytes() > 0 && directory.usableBytes() >= 0) {
+                volumes.put(directory.path(), new Volume(directory.totalBytes(), directory.usableBytes()));
+            }
+        }
         ProcessIo process = ProcessIo.read(ProcessIo.OF_THIS_PROCESS);
-        return new Disks(failed, process.counter("read_bytes"), process.counter("write_bytes"));
+        return new Disks(failed, volumes, process.counter("read_bytes"), process.counter("write_bytes"));
     }
 
     @Override

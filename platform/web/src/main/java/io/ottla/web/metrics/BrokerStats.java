@@ -218,8 +218,16 @@ public interface BrokerStats {
     /** How often a quota delayed a client, and the sum of the delays. */
     record Throttled(String quota, String user, String clientId, long count, double seconds) {}
 
-    /** Failed log directories, and the bytes that the process read from and wrote to storage if the system reports them. */
-    record Disks(int offlineDirectories, OptionalLong readBytes, OptionalLong writtenBytes) {}
+    /**
+     * The log directories, and the bytes that the process read from and wrote to storage if the system reports them.
+     *
+     * @param volumes by log directory, without those that have failed or cannot be measured
+     */
+    record Disks(
+            int offlineDirectories, Map<String, Volume> volumes, OptionalLong readBytes, OptionalLong writtenBytes) {}
+
+    /** The file system of a log directory, and how much of it the node can still write to. */
+    record Volume(long sizeBytes, long freeBytes) {}
 
     /**
      * One replica's log.

@@ -2,7 +2,9 @@ package io.ottla.web.metrics;
 
 import io.ottla.web.metrics.BrokerStats.Disks;
 import io.ottla.web.metrics.BrokerStats.Replicas;
+import io.ottla.web.metrics.BrokerStats.Volume;
 import io.prometheus.metrics.model.snapshots.Labels;
+import java.util.HashMap;
 import java.util.Map;
 
 /** {@code kafka.server:type=ReplicaManager}, replication's traffic, and the log directories. */
@@ -12,6 +14,8 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
     private static final String DISK = "kafka_server_kafkaserver_linux_disk_";
 
     void gather(Families families) {
+        Map<Labels, Volume> volumes = new HashMap<>();
+        disks.volumes().forEach((path, volume) -> volumes.put(Labels.of("logdirectory", path), volume));
         families.gauge(MANAGER + "partitioncount", "Replicas on this node", replicas.hosted())
                 .gauge(MANAGER + "leadercount", "Partitions led by this node", replicas.led())
                 .gauge(
@@ -48,6 +52,8 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
                         "kafka_log_logmanager_offlinelogdirectorycount",
                         "Log directories that failed",
                         disks.offlineDirectories())
+                .gauge("ottla_disk_size_bytes", "Size of a log directory's file system", volumes, Volume::sizeBytes)
+                .gauge("ottla_disk_free_bytes", "Free space of a log directory", volumes, Volume::freeBytes)
                 .gauge(
                         "kafka_server_replicafetchermanager_maxlag",
                         "Most offsets that a follower on this node is behind its leader's high watermark",

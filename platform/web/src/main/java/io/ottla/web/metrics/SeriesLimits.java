@@ -17,9 +17,4 @@ public record SeriesLimits(int topics, int partitions, int groupOffsets) {
                     "limits must not be negative: " + topics + ", " + partitions + ", " + groupOffsets);
         }
     }
-
-    /** 1,000 topics, 5,000 partitions, 5,000 group offsets: at most some 135,000 lines. */
-    public static SeriesLimits defaults() {
-        return new SeriesLimits(1_000, 5_000, 5_000);
-    }
 }

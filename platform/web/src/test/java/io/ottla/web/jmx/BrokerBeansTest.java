@@ -42,8 +42,8 @@ class BrokerBeansTest {
 
     @Test
     void everyNumberOfKafkaInAScrapeIsAnAttribute() throws JMException {
-        open("c", SeriesLimits.defaults());
-        Map<String, Double> scraped = Scrapes.lines(figures, SeriesLimits.defaults()).stream()
+        open("c", Scrapes.WIDE_LIMITS);
+        Map<String, Double> scraped = Scrapes.lines(figures, Scrapes.WIDE_LIMITS).stream()
                 .filter(line -> line.matches("kafka_(server|network|controller|log|cluster|coordinator)_.*"))
                 .filter(line -> !line.matches("\\w+(_sum|current_state)[{ ].*"))
                 .collect(Collectors.toMap(
@@ -56,7 +56,7 @@ class BrokerBeansTest {
 
     @Test
     void namesHaveTheSpellingAndOrderOfKafka() throws JMException {
-        open("c", SeriesLimits.defaults());
+        open("c", Scrapes.WIDE_LIMITS);
 
         assertThat(names("kafka.*:*"))
                 .contains(
@@ -73,7 +73,7 @@ class BrokerBeansTest {
 
     @Test
     void samplesOnlyForReadersAndOnceASecond() throws JMException {
-        open("c", SeriesLimits.defaults());
+        open("c", Scrapes.WIDE_LIMITS);
         asSeries();
         assertThat(samples).isEqualTo(1);
 
@@ -104,9 +104,9 @@ class BrokerBeansTest {
 
     @Test
     void aSecondNodeHasItsOwnNamesAndEachRemovesOnlyItsOwn() throws JMException {
-        BrokerBeans first = open("c", SeriesLimits.defaults());
+        BrokerBeans first = open("c", Scrapes.WIDE_LIMITS);
         Set<String> ofFirst = names("kafka.*:*");
-        BrokerBeans second = open("d", SeriesLimits.defaults());
+        BrokerBeans second = open("d", Scrapes.WIDE_LIMITS);
         assertThat(names("kafka.*:cluster=d,node=4,*")).hasSameSizeAs(ofFirst);
 
         second.close();
@@ -119,7 +119,7 @@ class BrokerBeansTest {
 
     @Test
     void ratesFallWhenTheCountStands() throws JMException {
-        open("c", SeriesLimits.defaults());
+        open("c", Scrapes.WIDE_LIMITS);
         double before = (double) read(MESSAGES, "OneMinuteRate");
 
         seconds += 60;
@@ -144,7 +144,7 @@ class BrokerBeansTest {
 
     @Test
     void nothingCanBeSet() {
-        open("c", SeriesLimits.defaults());
+        open("c", Scrapes.WIDE_LIMITS);
 
         assertThatThrownBy(() -> server.setAttribute(new ObjectName(MESSAGES), new Attribute("Count", 1L)))
                 .isInstanceOf(AttributeNotFoundException.class);

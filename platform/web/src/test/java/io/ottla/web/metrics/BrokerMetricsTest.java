@@ -61,6 +61,8 @@ class BrokerMetricsTest {
                 "ottla_quota_throttled_total{client_id=\"app\",quota=\"producer_byte_rate\",user=\"alice\"} 3.0",
                 "kafka_network_requestchannel_requestqueuesize 503.0",
                 "kafka_log_logmanager_offlinelogdirectorycount 601.0",
+                "ottla_disk_free_bytes{logdirectory=\"/data\"} 604.0",
+                "ottla_disk_size_bytes{logdirectory=\"/data\"} 605.0",
                 "kafka_log_log_size{partition=\"7\",topic=\"t0\"} 701.0",
                 "kafka_log_log_numlogsegments{partition=\"7\",topic=\"t0\"} 702.0",
                 "kafka_log_log_logstartoffset{partition=\"7\",topic=\"t0\"} 703.0",
@@ -119,13 +121,13 @@ class BrokerMetricsTest {
                 "ottla_metrics_omitted{kind=\"topics\"} 0.0",
             })
     void usesTheNamesThatBoardsUse(String line) {
-        assertThat(scrape(FixedStats.ofActiveController(2), SeriesLimits.defaults()))
+        assertThat(scrape(FixedStats.ofActiveController(2), Scrapes.WIDE_LIMITS))
                 .contains(line);
     }
 
     @Test
     void reportsZerosWhereTheControllerIsNotActive() {
-        List<String> lines = scrape(FixedStats.ofOrdinaryNode(), SeriesLimits.defaults());
+        List<String> lines = scrape(FixedStats.ofOrdinaryNode(), Scrapes.WIDE_LIMITS);
 
         assertThat(lines)
                 .contains("kafka_controller_kafkacontroller_activecontrollercount 0.0")
@@ -135,7 +137,7 @@ class BrokerMetricsTest {
 
     @Test
     void leavesOutALagItDoesNotKnow() {
-        assertThat(scrape(FixedStats.ofOrdinaryNode(), SeriesLimits.defaults()))
+        assertThat(scrape(FixedStats.ofOrdinaryNode(), Scrapes.WIDE_LIMITS))
                 .contains(
                         "kafka_consumergroup_current_offset{consumergroup=\"readers\",partition=\"8\",topic=\"t0\"} 903.0")
                 .noneMatch(line -> line.startsWith("kafka_consumergroup_lag_sum") && line.contains("\"t0\""))

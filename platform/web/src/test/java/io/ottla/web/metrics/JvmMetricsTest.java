@@ -55,7 +55,7 @@ class JvmMetricsTest {
     void releasedSeriesKeepTheirNamesLabelsAndTypes() {
         List<String> shown = new ArrayList<>();
         String type = "";
-        for (String line : Scrapes.lines(FixedStats.ofActiveController(1), SeriesLimits.defaults())) {
+        for (String line : Scrapes.lines(FixedStats.ofActiveController(1), Scrapes.WIDE_LIMITS)) {
             int lastWord = line.lastIndexOf(' ');
             if (line.startsWith("# TYPE")) {
                 type = line.substring(lastWord);

@@ -49,7 +49,7 @@ class MetricsRoutesTest {
         MultiCollector part = () ->
                 new Families().counter("connect_tasks_started", "Tasks.", 3).all();
         try (RunningFront front =
-                front(() -> NodeMetrics.registry(FixedStats.ofActiveController(2), SeriesLimits.defaults(), part))) {
+                front(() -> NodeMetrics.registry(FixedStats.ofActiveController(2), Scrapes.WIDE_LIMITS, part))) {
             assertThat(front.get("/metrics").body()).contains("connect_tasks_started_total 3.0");
         }
     }
@@ -92,6 +92,6 @@ class MetricsRoutesTest {
     }
 
     private static PrometheusRegistry registry() {
-        return NodeMetrics.registry(FixedStats.ofActiveController(2), SeriesLimits.defaults());
+        return NodeMetrics.registry(FixedStats.ofActiveController(2), Scrapes.WIDE_LIMITS);
     }
 }

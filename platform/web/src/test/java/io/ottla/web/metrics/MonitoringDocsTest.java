@@ -23,10 +23,9 @@ class MonitoringDocsTest {
     private static final Path DASHBOARD = Path.of("../../docs/dashboard.json");
     private static final String METRIC = "\\b((?:kafka|ottla|jvm|process)_\\w+)";
 
-    private final List<String> series =
-            Scrapes.lines(FixedStats.ofActiveController(1), SeriesLimits.defaults()).stream()
-                    .filter(line -> !line.startsWith("#"))
-                    .toList();
+    private final List<String> series = Scrapes.lines(FixedStats.ofActiveController(1), Scrapes.WIDE_LIMITS).stream()
+            .filter(line -> !line.startsWith("#"))
+            .toList();
     private final List<String> names =
             series.stream().map(line -> line.split("[{ ]")[0]).distinct().toList();
 

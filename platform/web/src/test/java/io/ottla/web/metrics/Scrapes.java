@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Scrapes a node's metrics without HTTP. */
 public final class Scrapes {
+    /** Limits that leave nothing out. */
+    public static final SeriesLimits WIDE_LIMITS = new SeriesLimits(1_000, 5_000, 5_000);
+
     private Scrapes() {}
 
     /** The lines of one scrape in Prometheus' text format. */
