@@ -16,9 +16,9 @@ replicas: 3
 settings: {}
 
 storage:
-  # Kubernetes does not let an upgrade change these two.
+  # To raise it, follow "Grow the volumes" in docs/kubernetes.md.
   size: 10Gi
-  # Empty: the default class.
+  # Empty: the default class. An upgrade cannot change it.
   className: ""
 
 resources:
@@ -30,6 +30,31 @@ resources:
 
 # A node's heap, such as 4g. Direct memory gets half as much again. Empty: at most 1 GiB, fitted to the memory limit.
 heap: ""
+
+# How many Connect workers the memory limit must hold, from 0 to 9. Empty: one if the settings set Connect up.
+connectWorkers:
+
+# Nodes without a broker, which run Connect and the HTTP services apart from storage. Their ids begin at 1000.
+services:
+  replicas: 0
+  # Empty: connect, http, mirror and registry.
+  roles: []
+  # Added to the settings above.
+  settings: {}
+  # Empty: as for the brokers.
+  resources: {}
+  heap: ""
+  connectWorkers:
+
+update:
+  # RollingUpdate, or OnDelete: a pod changes only when you delete it.
+  strategy: RollingUpdate
+  # How long a pod that is to stop waits until the cluster can do without it.
+  waitSeconds: 600
+  # Upgrades without the hook that checks the image, the Secrets and the settings.
+  skipCheck: false
+  # For the pods of hooks, such as one that keeps a service mesh's sidecar away.
+  hookAnnotations: {}
 
 security:
   # A Secret with ca.pem and node.pem from `ottla cluster certificates`. All ports then speak TLS.
@@ -53,10 +78,14 @@ external:
   firstNodePort: 31090
   # Of each service. {id} is replaced in the values.
   annotations: {}
+  # With LoadBalancer, the networks that may connect, such as 192.0.2.0/24. Empty: all.
+  sourceRanges: []
   # A Secret with tls.crt and tls.key for these clients. Empty: node.pem.
   tlsSecret: ""
   # Allows outside access without security.passwordSecret. Whoever reaches it can then read and delete all data.
   acceptUnauthenticated: false
+  # Ends the warning about outside access without security.certificatesSecret, where records travel in clear.
+  acceptUnencrypted: false
 
 racks:
   # Where a node's rack comes from.
@@ -79,7 +108,7 @@ networkPolicy:
 # These need the Prometheus Operator.
 monitoring:
   podMonitor: false
-  # The rules of docs/alerts.yml. They need the podMonitor.
+  # The rules of files/alerts.yml. They need the podMonitor.
   rules: false
   # The labels by which your Prometheus selects both.
   labels: {}
@@ -95,8 +124,21 @@ ports:
 
 clusterDomain: cluster.local
 
+serviceAccount:
+  # An account that exists. Empty: the chart creates one.
+  name: ""
+  # Of the account that the chart creates, such as one that names a cloud role.
+  annotations: {}
+
+# Leaves the user and the groups of the pods to OpenShift. Otherwise they are 10001.
+openShift: false
+# These replace fields of the chart's security contexts.
+podSecurityContext: {}
+containerSecurityContext: {}
+
 # These go into the pods as they are.
 env: []
+initContainers: []
 volumes: []
 volumeMounts: []
 podLabels: {}

@@ -2,6 +2,8 @@
 # Starts a node with the given arguments, and adds those that Kubernetes cannot put together.
 set -euo pipefail
 
+set -- "$@" "--node-id=$((FIRST_NODE_ID + POD_INDEX))"
+
 if [[ -n ${RACK_FILE:-} ]]; then set -- "$@" "--rack=$(<"$RACK_FILE")"; fi
 
 if [[ -n ${EXTERNAL_HOST:-} ]]; then

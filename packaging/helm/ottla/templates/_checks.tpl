@@ -14,11 +14,16 @@
     {{- fail (printf "podLabels has %s, by which the chart selects its pods" $label) }}
   {{- end }}
 {{- end }}
-{{- include "ottla.checkSettings" . }}
-{{- include "ottla.checkMemory" . }}
+{{- if and (.Values.serviceAccount).name (.Values.serviceAccount).annotations }}
+  {{- fail "serviceAccount.annotations has no effect with serviceAccount.name: annotate that account yourself" }}
+{{- end }}
+{{- include "ottla.eachGroup" (list . "ottla.checkSettings") }}
+{{- include "ottla.eachGroup" (list . "ottla.checkMemory") }}
 {{- include "ottla.checkExternal" . }}
 {{- include "ottla.checkMonitoring" . }}
 {{- include "ottla.checkUpgrade" . }}
+{{- include "ottla.checkClaims" . }}
+{{- include "ottla.checkStrategy" . }}
 {{- end }}
 
 {{- define "ottla.checkSettings" -}}
@@ -37,35 +42,8 @@
   {{- end }}
 {{- end }}
 {{- with get $given "ottla.roles" }}
-  {{- if not (has "broker" (nospace . | splitList ",")) }}
-    {{- fail "ottla.roles lacks broker, but the chart's nodes store the data" }}
-  {{- end }}
-{{- end }}
-{{- end }}
-
-{{/* A quantity of Kubernetes, or a size of the JVM, in MiB. 0 for a rare notation. */}}
-{{- define "ottla.mebibytes" -}}
-{{- $text := toJson . | trimAll "\"" }}
-{{- $number := regexFind "^[0-9.]+" $text }}
-{{- $units := dict "" 1 "Ki" 1024 "M" 1000000 "Mi" 1048576 "m" 1048576 "G" 1000000000 "Gi" 1073741824 "g" 1073741824 }}
-{{- divf (mulf $number (get $units (trimPrefix $number $text) | default 0)) 1048576 | int }}
-{{- end }}
-
-{{- define "ottla.checkMemory" -}}
-{{- $limit := dig "limits" "memory" 0 (.Values.resources | default dict) | include "ottla.mebibytes" | int }}
-{{- if and $limit (lt $limit 384) }}
-  {{- fail "resources.limits.memory is below 384Mi, the least that a node needs" }}
-{{- end }}
-{{- if .Values.heap }}
-  {{- /* As in the launcher: besides heap and direct memory, the JVM needs 192 MiB and an eighth of the limit. */}}
-  {{- $needed := div (mul (add (div (mul (include "ottla.mebibytes" .Values.heap) 3) 2) 192) 8) 7 }}
-  {{- if and $limit (lt $limit $needed) }}
-    {{- fail (printf "heap %s needs a resources.limits.memory of %dMi or more" .Values.heap $needed) }}
-  {{- end }}
-  {{- range .Values.env }}
-    {{- if eq (toString .name) "OTTLA_HEAP_OPTS" }}
-      {{- fail "heap and OTTLA_HEAP_OPTS in env both set the heap: remove one" }}
-    {{- end }}
+  {{- if not (or $.Brokerless (has "broker" (nospace . | splitList ","))) }}
+    {{- fail "ottla.roles lacks broker, but these nodes store the data: set services.replicas for nodes without a broker" }}
   {{- end }}
 {{- end }}
 {{- end }}
@@ -78,6 +56,9 @@
   {{- end }}
 {{- else if not (or .Values.security.passwordSecret $external.acceptUnauthenticated) }}
   {{- fail "outside access without a login lets everybody read and delete all data: set security.passwordSecret, or external.acceptUnauthenticated" }}
+{{- end }}
+{{- if and $external.sourceRanges (ne $external.type "LoadBalancer") }}
+  {{- fail "external.sourceRanges has no effect unless external.type is LoadBalancer" }}
 {{- end }}
 {{- if and $external.tlsSecret (not .Values.security.certificatesSecret) }}
   {{- fail "external.tlsSecret needs security.certificatesSecret, which switches TLS on" }}
@@ -107,5 +88,42 @@
 {{- $running := include "ottla.running" . | fromJson | dig "metadata" "annotations" "ottla.io/security" $wanted }}
 {{- if ne $running $wanted }}
   {{- fail (printf "a rolling update cannot change security from %s to %s: see \"Secure a running cluster\" in docs/kubernetes.md" $running $wanted) }}
+{{- end }}
+{{- end }}
+
+{{/* Kubernetes refuses any change to the claims of a StatefulSet, but only after Helm has changed other objects. */}}
+{{- define "ottla.checkClaims" -}}
+{{- range include "ottla.running" . | fromJson | dig "spec" "volumeClaimTemplates" list }}
+  {{- $size := .spec.resources.requests.storage }}
+  {{- $has := include "ottla.mebibytes" $size | int }}
+  {{- $wanted := include "ottla.mebibytes" $.Values.storage.size | int }}
+  {{- if and $has $wanted (ne $has $wanted) }}
+    {{- fail (printf "an upgrade cannot change storage.size from %s to %s: see \"Grow the volumes\" in docs/kubernetes.md" $size $.Values.storage.size) }}
+  {{- end }}
+  {{- $class := .spec.storageClassName | default "" }}
+  {{- if ne $class ($.Values.storage.className | default "") }}
+    {{- fail (printf "an upgrade cannot change storage.className, which is '%s'" $class) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* 0.2.0 left rollingUpdate to Kubernetes' defaults. Helm cannot remove a field that it never set, and OnDelete forbids this one. */}}
+{{- define "ottla.checkStrategy" -}}
+{{- $running := include "ottla.running" . | fromJson }}
+{{- $released := dig "metadata" "labels" "helm.sh/chart" "" $running | hasPrefix "ottla-0.2." }}
+{{- if and $released (dig "spec" "updateStrategy" "rollingUpdate" nil $running) (eq ((.Values.update).strategy | toString) "OnDelete") }}
+  {{- $patch := dict "spec" (dict "updateStrategy" (dict "type" "OnDelete" "rollingUpdate" nil)) | toJson }}
+  {{- fail (printf "to upgrade from 0.2.0 with OnDelete, first run: kubectl -n %s patch statefulset %s -p '%s'" .Release.Namespace (include "ottla.name" .) $patch) }}
+{{- end }}
+{{- end }}
+
+{{/* Unsafe values that the chart still takes because 0.2.0 did, one a line, for one group. */}}
+{{- define "ottla.warnings" -}}
+{{- $external := .Values.external }}
+{{- if not (or .Brokerless (eq $external.type "none") .Values.security.certificatesSecret $external.acceptUnencrypted) }}
+WARNING: records and logins of outside clients are not encrypted. Set security.certificatesSecret, or external.acceptUnencrypted.
+{{- end }}
+{{- with include "ottla.workersDoNotFit" . }}
+WARNING: {{ . }}.
 {{- end }}
 {{- end }}

@@ -26,9 +26,21 @@ app.kubernetes.io/name: ottla
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{/* The labels of one group's pods. A StatefulSet's selector cannot change. */}}
 {{- define "ottla.nodeLabels" -}}
 {{ include "ottla.releaseLabels" . }}
-app.kubernetes.io/component: node
+app.kubernetes.io/component: {{ if .Brokerless }}services{{ else }}node{{ end }}
+{{- end }}
+
+{{/* Selects the nodes with and without a broker, but no hook. */}}
+{{- define "ottla.allNodes" -}}
+matchLabels: {{- include "ottla.releaseLabels" . | nindent 2 }}
+matchExpressions:
+  - {key: app.kubernetes.io/component, operator: In, values: [node, services]}
+{{- end }}
+
+{{- define "ottla.account" -}}
+{{ (.Values.serviceAccount).name | default (include "ottla.name" .) }}
 {{- end }}
 
 {{- define "ottla.labels" -}}

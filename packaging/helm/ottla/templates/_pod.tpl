@@ -1,16 +1,13 @@
-{{/* What the pods of the nodes and of the hook share. It meets the "restricted" pod security standard. */}}
+{{/* What the pods of the nodes and of the hooks share. It meets the "restricted" pod security standard. */}}
 {{- define "ottla.pod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  # Otherwise every start would walk through all log files.
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile:
-    type: RuntimeDefault
+{{- /* Without OnRootMismatch, every start would walk through all log files. */}}
+{{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
+{{- if not .Values.openShift }}
+  {{- $context = merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) }}
+{{- end }}
+securityContext: {{- include "ottla.replaceFields" (list $context .Values.podSecurityContext) | nindent 2 }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
@@ -28,11 +25,24 @@ imagePullSecrets:
 image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities:
-    drop: [ALL]
+{{- $context := dict "allowPrivilegeEscalation" false "readOnlyRootFilesystem" true "capabilities" (dict "drop" (list "ALL")) }}
+securityContext: {{- include "ottla.replaceFields" (list $context .Values.containerSecurityContext) | nindent 2 }}
+{{- end }}
+
+{{/* (list DEFAULTS GIVEN) as YAML. Unlike with merge, false and 0 replace a default too. */}}
+{{- define "ottla.replaceFields" -}}
+{{- $fields := first . }}
+{{- range $name, $value := last . }}
+  {{- $_ := set $fields $name $value }}
+{{- end }}
+{{- toYaml $fields }}
+{{- end }}
+
+{{- define "ottla.hookMetadata" -}}
+labels: {{- include "ottla.releaseLabels" . | nindent 2 }}
+{{- with (.Values.update).hookAnnotations }}
+annotations: {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end }}
 
 {{/* A Secret as a volume that only the pod's group can read: (list VOLUME SECRET KEY...). Without keys it has all. */}}

@@ -12,6 +12,9 @@
     {{- $_ := set $flat $name (join "," $value) }}
   {{- else if kindIs "string" $value }}
     {{- $_ := set $flat $name $value }}
+  {{- else if and (kindIs "bool" $value) (has $name (list "ottla.balance.mode" "ottla.jmx.beans")) }}
+    {{- /* YAML reads on and off as booleans. */}}
+    {{- $_ := set $flat $name (ternary "on" "off" $value) }}
   {{- else if and (kindIs "float64" $value) (gt $value 9007199254740991.0) }}
     {{- fail (printf "settings has a number for %s that Helm would round; put it in quotes" $name) }}
   {{- else if not (kindIs "invalid" $value) }}
@@ -25,14 +28,14 @@
 {{- define "ottla.givenSettings" -}}
 {{- $given := dict }}
 {{- include "ottla.flatten" (list $given "" .Values.settings) }}
-{{- $name := include "ottla.name" . }}
+{{- $name := include "ottla.group" . }}
 {{- $inNamespace := printf "%s.%s" $name .Release.Namespace }}
 {{- $factor := get $given "default.replication.factor" | default "3" }}
 {{- $defaults := dict
   "default.replication.factor" $factor
   "min.insync.replicas" (ternary "2" "1" (ge (min $factor .Values.replicas) 3))
   "ottla.shutdown.drain.ms" "5000"
-  "ottla.http.hosts" (list $name $inNamespace (print $inNamespace ".svc") (include "ottla.service" .) | join ",") }}
+  "ottla.http.hosts" (list $name $inNamespace (print $inNamespace ".svc") (print $inNamespace ".svc." .Values.clusterDomain) | join ",") }}
 {{- mergeOverwrite $defaults $given | toJson }}
 {{- end }}
 

@@ -17,6 +17,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ $external.type }}
+  {{- with $external.sourceRanges }}
+  loadBalancerSourceRanges: {{ toJson . }}
+  {{- end }}
   # A node leads partitions also while it catches up on others, and while it drains.
   publishNotReadyAddresses: true
   selector:

@@ -11,8 +11,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- toYaml $labels | nindent 4 }}
 spec:
-  selector:
-    matchLabels: {{- include "ottla.nodeLabels" . | nindent 6 }}
+  selector: {{- include "ottla.allNodes" . | nindent 4 }}
   podMetricsEndpoints:
     - port: http
       path: /metrics
@@ -34,10 +33,6 @@ spec:
       {{- end }}
 {{- end }}
 {{- if $monitoring.rules }}
-{{- $rules := .Files.Get "files/alerts.yml" }}
-{{- if not (contains "groups:" $rules) }}
-  {{- fail "files/alerts.yml has no rules: it is a link to docs/alerts.yml, so copy the chart with `helm package`" }}
-{{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -45,5 +40,5 @@ metadata:
   name: {{ $name }}
   namespace: {{ .Release.Namespace }}
   labels: {{- toYaml $labels | nindent 4 }}
-spec: {{- $rules | replace "job=\"ottla\"" (printf "job=%q" $job) | nindent 2 }}
+spec: {{- .Files.Get "files/alerts.yml" | replace "job=\"ottla\"" (printf "job=%q" $job) | nindent 2 }}
 {{- end }}

@@ -6,13 +6,11 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "ottla.labels" . | nindent 4 }}
 spec:
-  podSelector:
-    matchLabels: {{- include "ottla.nodeLabels" . | nindent 6 }}
+  podSelector: {{- include "ottla.allNodes" . | nindent 4 }}
   policyTypes: [Ingress]
   ingress:
     - from:
-        - podSelector:
-            matchLabels: {{- include "ottla.nodeLabels" . | nindent 14 }}
+        - podSelector: {{- include "ottla.allNodes" . | nindent 12 }}
     - ports:
         - port: {{ .Values.ports.kafka }}
         - port: {{ .Values.ports.http }}

@@ -15,8 +15,7 @@ spec:
   backoffLimit: 0
   activeDeadlineSeconds: 240
   template:
-    metadata:
-      labels: {{- include "ottla.releaseLabels" $ | nindent 8 }}
+    metadata: {{- include "ottla.hookMetadata" $ | nindent 6 }}
     spec:
       {{- include "ottla.pod" $ | nindent 6 }}
       restartPolicy: Never

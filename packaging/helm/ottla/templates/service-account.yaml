@@ -1,11 +1,16 @@
-{{- $name := include "ottla.name" . -}}
+{{- $name := include "ottla.name" . }}
+{{- if not (.Values.serviceAccount).name -}}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ $name }}
   namespace: {{ .Release.Namespace }}
   labels: {{- include "ottla.labels" . | nindent 4 }}
+  {{- with (.Values.serviceAccount).annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
+{{- end }}
 {{- if eq .Values.racks.from "nodeLabel" }}
 {{- $role := printf "%s:%s:read-zone" .Release.Namespace $name }}
 ---
@@ -30,6 +35,6 @@ roleRef:
   name: {{ $role }}
 subjects:
   - kind: ServiceAccount
-    name: {{ $name }}
+    name: {{ include "ottla.account" . }}
     namespace: {{ .Release.Namespace }}
 {{- end }}

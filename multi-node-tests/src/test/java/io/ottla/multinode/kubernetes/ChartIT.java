@@ -10,6 +10,7 @@ import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.NodeView;
 import io.ottla.multinode.harness.Ottla;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,7 +48,7 @@ class ChartIT {
     @Test
     void aPlainClusterGrowsWithoutRestartsAndShrinksOnlyByAnEmptyNode() {
         try (Namespace namespace = namespace("plain")) {
-            namespace.set("external.type=NodePort", "external.acceptUnauthenticated=true");
+            namespace.set("external.type=NodePort", "external.acceptUnauthenticated=true", "update.skipCheck=true");
             namespace.deploy(3);
             assertThat(namespace.pod(0).passes("startupProbe")).isTrue();
             assertThat(namespace.pod(0).passes("livenessProbe")).isTrue();
@@ -80,6 +81,121 @@ class ChartIT {
                             .get("metadata")
                             .has("deletionTimestamp"))
                     .isFalse();
+        }
+    }
+
+    @Test
+    void theReleasedChartIsUpgradedAndABadValueChangesNothing() {
+        try (Namespace namespace = namespace("upgraded")) {
+            namespace.runOnlyHooks();
+            namespace.set("storage.size=1.5Ti", "storage.className=fast");
+            assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
+            namespace.until(
+                    "the pods",
+                    ready -> namespace.get("/api/v1", "pods").get("items").size() == 3);
+            JsonNode released = statefulSet(namespace);
+            JsonNode maps = namespace.get("/api/v1", "configmaps/ottla");
+
+            assertThat(namespace.helm("storage.size=2Ti").err()).contains("from 1536Gi to 2Ti", "Grow the volumes");
+            assertThat(namespace.helm("storage.className=").err()).contains("cannot change storage.className");
+            assertThat(namespace.helm("settings.num.partition=6").err()).contains("pre-upgrade hooks failed");
+            assertThat(namespace.hookLogs()).contains("num.partition");
+            assertThat(statefulSet(namespace).get("spec")).isEqualTo(released.get("spec"));
+
+            // The API server refuses a change to an immutable field. The option leaves out the defaults of new values.
+            assertSucceeds(namespace.helm(Helm.CHART, List.of("--reuse-values"), "settings.num.partitions=6"));
+
+            JsonNode upgraded = statefulSet(namespace);
+            assertThat(upgraded.at("/metadata/uid")).isEqualTo(released.at("/metadata/uid"));
+            String map =
+                    upgraded.at("/spec/template/spec/volumes/0/configMap/name").asText();
+            assertThat(namespace.get("/api/v1", "configmaps/" + map).get("data").toString())
+                    .contains("num.partitions=6");
+            assertThat(namespace.get("/api/v1", "configmaps/ottla").get("data"))
+                    .as("the files of the pods that are not updated yet")
+                    .isEqualTo(maps.get("data"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void theUpdateStrategyChangesInBothDirections() {
+        try (Namespace namespace = namespace("strategy")) {
+            namespace.runOnlyHooks();
+            assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
+            namespace.set("update.skipCheck=true");
+            String advice = namespace.helm("update.strategy=OnDelete").err();
+            assertThat(advice).contains("patch statefulset ottla -p '");
+            Objects.requireNonNull(plane)
+                    .patch(
+                            "/apis/apps/v1/namespaces/strategy/statefulsets/ottla",
+                            Json.parse(advice.split("'", -1)[1]));
+
+            for (String strategy : List.of("OnDelete", "RollingUpdate", "OnDelete")) {
+                assertSucceeds(namespace.helm("update.strategy=" + strategy));
+                assertThat(statefulSet(namespace)
+                                .at("/spec/updateStrategy/type")
+                                .asText())
+                        .isEqualTo(strategy);
+            }
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aStatefulSetWithLargerClaimsAdoptsThePods() {
+        try (Namespace namespace = namespace("resized")) {
+            namespace.runOnlyHooks();
+            assertSucceeds(namespace.helm());
+            namespace.until(
+                    "the pods",
+                    ready -> namespace.get("/api/v1", "pods").get("items").size() == 3);
+            JsonNode pod = namespace.get("/api/v1", "pods/ottla-2").get("metadata");
+
+            namespace.delete("/apis/apps/v1", "statefulsets/ottla?propagationPolicy=Orphan");
+            namespace.until(
+                    "the deletion",
+                    ready -> namespace
+                            .get("/apis/apps/v1", "statefulsets")
+                            .get("items")
+                            .isEmpty());
+            assertSucceeds(namespace.helm("storage.size=50Gi"));
+            namespace.until(
+                    "the adoption",
+                    ready ->
+                            statefulSet(namespace).at("/status/updatedReplicas").asInt() == 3);
+
+            assertThat(namespace.get("/api/v1", "pods/ottla-2").at("/metadata/uid"))
+                    .isEqualTo(pod.get("uid"));
+            assertThat(statefulSet(namespace).at("/spec/volumeClaimTemplates").toString())
+                    .contains("50Gi");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aNodeWithoutABrokerServesHttpAndReturnsOnAnEmptyFolder() {
+        try (Namespace namespace = namespace("services")) {
+            namespace.secure();
+            namespace.set(
+                    "replicas=1", "services.replicas=1", "external.type=NodePort", "external.firstNodePort=31190");
+            assertSucceeds(namespace.helm());
+            namespace.until("both nodes", ready -> ready == 2);
+            Pod first = namespace.servicesPod(0);
+
+            assertSucceeds(namespace.helm("services.settings.ottla.connect.heap=256m"));
+            namespace.until("the successor", ready -> ready == 2 && !Objects.equals(namespace.servicesPod(0), first));
+
+            assertThat(namespace.stopped()).containsExactly("ottla-services-0");
+            assertThat(Ask.racks(namespace)).hasSize(1);
+            assertThat(namespace.ottla("cluster", "describe").output()).contains("1000", "registry");
+            namespace.ottla("topic", "create", "orders").output();
+            String url = "https://"
+                    + Objects.requireNonNull(namespace.servicesPod(0)).address("http") + "/topics";
+            await().untilAsserted(() -> assertThat(
+                            ClientProcess.command("curl", "-sk", "--noproxy", "*", "--user", "admin:admin-secret", url)
+                                    .output())
+                    .contains("orders"));
         }
     }
 
@@ -162,6 +278,7 @@ class ChartIT {
     @Tag("long")
     void changedSettingsRestartOnePodAtATimeAndPreStopNamesWhatItWaitedFor() {
         try (Namespace namespace = namespace("rolling")) {
+            namespace.set("update.waitSeconds=20");
             namespace.deploy(3);
             namespace.ottla("produce", "orders").input("tea\n").output();
 
@@ -191,6 +308,7 @@ class ChartIT {
     @Tag("long")
     void aRunningClusterIsSecuredByAFullStop() {
         try (Namespace namespace = namespace("securing")) {
+            namespace.set("update.waitSeconds=20");
             namespace.deploy(3);
             namespace.ottla("produce", "orders").input("tea\n").output();
             namespace
@@ -210,6 +328,14 @@ class ChartIT {
 
     private static Namespace namespace(String name) {
         return new Namespace(Objects.requireNonNull(plane), name, Containers.WITHOUT_IMAGE);
+    }
+
+    private static JsonNode statefulSet(Namespace namespace) {
+        return namespace.get("/apis/apps/v1", "statefulsets/ottla");
+    }
+
+    private static void assertSucceeds(ClientProcess.Result result) {
+        assertThat(result.exitCode()).as(result.story()).isZero();
     }
 
     private static void assertGuardsItsPods(Namespace namespace) {

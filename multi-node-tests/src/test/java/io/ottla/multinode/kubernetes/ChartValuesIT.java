@@ -49,6 +49,12 @@ class ChartValuesIT {
             external.type=LoadBalancer,security.passwordSecret=p,external.host=k{id}.{nodeIP} | with NodePort {nodeIP}
             networkPolicy.enabled=false,networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8 | no effect without
             podLabels.app\\.kubernetes\\.io/name=x | by which the chart selects
+            connectWorkers=3 | resources.limits.memory of 2944Mi
+            connectWorkers=1,heap=1g | resources.limits.memory of 2614Mi
+            services.replicas=1,services.settings.ottla.connect.heap=2g | services.resources.limits.memory of 3200Mi
+            services.roles={broker} | roles
+            external.sourceRanges={10.0.0.0/8} | no effect unless external.type is LoadBalancer
+            serviceAccount.name=a,serviceAccount.annotations.b=c | annotate that account yourself
             monitoring.rules=true | needs monitoring.podMonitor
             monitoring.podMonitor=true,security.passwordSecret=p | set monitoring.loginSecret
             """)
@@ -75,9 +81,14 @@ class ChartValuesIT {
                         "default.replication.factor=3",
                         "min.insync.replicas=2",
                         "image: \"ottla:" + System.getProperty("ottla.build.version") + '"')
-                .contains("ottla.shutdown.drain.ms=5000", "terminationGracePeriodSeconds: 120", "minReadySeconds: 10")
+                .contains("ottla.shutdown.drain.ms=5000", "terminationGracePeriodSeconds: 705", "minReadySeconds: 10")
                 .doesNotContain(
-                        "kind: Secret", "kind: Job", "kind: ClusterRole", "monitoring.coreos.com", "EXTERNAL://0");
+                        "kind: Secret",
+                        "scale-down",
+                        "WARNING",
+                        "kind: ClusterRole",
+                        "monitoring.coreos.com",
+                        "EXTERNAL://0");
     }
 
     @Test
@@ -96,6 +107,8 @@ class ChartValuesIT {
                   super.users: User:root
                   config.providers: env
                   ottla.shutdown.drain.ms: 30000
+                  ottla.balance.mode: off
+                  ottla.jmx.beans: on
                 """;
 
         assertThat(template(values).output().lines().map(String::strip))
@@ -107,12 +120,56 @@ class ChartValuesIT {
                         "ssl.principal.mapping.rules=RULE:^CN=(\\\\w+)$/$1/",
                         "super.users=User:root;User:admin",
                         "config.providers=env,dir",
-                        "terminationGracePeriodSeconds: 145")
+                        "ottla.balance.mode=off",
+                        "ottla.jmx.beans=on",
+                        "terminationGracePeriodSeconds: 730")
                 .anyMatch(line -> line.contains("-Xmx4g -XX:MaxDirectMemorySize=2048m"));
     }
 
     @Test
-    void hasEveryAlertRuleForTheJobOfItsPodMonitor() {
+    void takesTheValuesOfTheReleasedChartAndWarnsOfUnsafeOnes() {
+        String defaults = Folders.read(Helm.releasedChart(dir).resolve("values.yaml"));
+        String unsafe =
+                "external.type=LoadBalancer,external.host=k{id}.test,security.passwordSecret=p,heap=1g,settings.plugin.path=/p";
+
+        assertThat(template(defaults, unsafe).output())
+                .contains(
+                        "WARNING: records and logins of outside clients are not encrypted",
+                        "WARNING: Connect's workers");
+        assertThat(template(defaults, unsafe, "external.acceptUnencrypted=true,resources.limits.memory=2614Mi")
+                        .output())
+                .contains("{name: OTTLA_CONNECT_WORKERS, value: \"1\"}")
+                .doesNotContain("WARNING");
+    }
+
+    @Test
+    void aCopyOfTheFolderFitsAPlatformsRules() {
+        Path copy = dir.resolve("copy");
+        ClientProcess.command("cp", "-RP", Helm.CHART.toString(), copy.toString())
+                .output();
+        Path values = Folders.write(dir.resolve("values.yaml"), """
+                openShift: true
+                podSecurityContext: {supplementalGroups: [7]}
+                containerSecurityContext: {readOnlyRootFilesystem: false}
+                serviceAccount: {annotations: {cloud/role: tier}}
+                initContainers: [{name: plugins, image: plugins}]
+                external: {type: LoadBalancer, host: 'k{id}.test', sourceRanges: [192.0.2.0/24], acceptUnauthenticated: true}
+                monitoring: {podMonitor: true, rules: true}
+                update: {waitSeconds: 3600}
+                services: {replicas: 2, roles: [http], resources: {limits: {memory: 512Mi}}}
+                """);
+
+        assertThat(Helm.command(dir, copy, List.of("template", "--values", values.toString()), List.of())
+                        .output())
+                .contains("supplementalGroups", "readOnlyRootFilesystem: false", "cloud/role: tier", "image: plugins")
+                .contains("loadBalancerSourceRanges: [\"192.0.2.0/24\"]", "alert: OttlaNodeDown")
+                .contains("stoppable\", \"3600\"", "terminationGracePeriodSeconds: 3705")
+                .contains("name: ottla-services\n", "ottla.roles=http\n", "memory: 512Mi")
+                .doesNotContain("10001", "readOnlyRootFilesystem: true");
+    }
+
+    @Test
+    void hasTheAlertRulesOfTheManualForTheJobOfItsPodMonitor() {
         List<String> rules = Folders.read(Build.source("docs/alerts.yml"))
                 .lines()
                 .map(line ->
@@ -128,28 +185,48 @@ class ChartValuesIT {
 
     @Test
     void preStopAsksUntilTheNodeMayStop() throws IOException {
+        assertThat(preStop(3, 600)).isEqualTo("exit 0 after 3 calls");
+    }
+
+    @Test
+    void preStopGivesUpAfterItsTimeOrWhenItIsTold() throws IOException {
+        assertThat(preStop(100, 0)).isEqualTo("exit 1 after 2 calls");
+
+        Folders.write(dir.resolve("stop-now"), "");
+        assertThat(preStop(100, 600)).isEqualTo("exit 1 after 2 calls");
+    }
+
+    private String preStop(int callsUntilStoppable, int seconds) throws IOException {
         AtomicInteger calls = new AtomicInteger();
         HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         node.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(calls.incrementAndGet() < 3 ? 503 : 200, -1);
+            exchange.sendResponseHeaders(calls.incrementAndGet() < callsUntilStoppable ? 503 : 200, -1);
             exchange.close();
         });
         node.start();
         try {
             String url = "http://127.0.0.1:" + node.getAddress().getPort() + "/health/stoppable";
-            ClientProcess.command(
-                            "bash", Helm.CHART.resolve("files/pre-stop.sh").toString(), url)
-                    .output();
+            String script = Helm.CHART.resolve("files/pre-stop.sh").toString();
+            int code = ClientProcess.command(
+                            "bash",
+                            script,
+                            url,
+                            String.valueOf(seconds),
+                            dir.resolve("stop-now").toString())
+                    .run()
+                    .exitCode();
+            return "exit " + code + " after " + calls + " calls";
         } finally {
             node.stop(0);
         }
-
-        assertThat(calls).hasValue(3);
     }
 
     private ClientProcess template(String valuesFile, String... values) {
         Path file = Folders.write(dir.resolve("values.yaml"), valuesFile);
         return Helm.command(
-                dir, List.of("template", "--namespace", "default", "--values", file.toString()), List.of(values));
+                dir,
+                Helm.CHART,
+                List.of("template", "--namespace", "default", "--values", file.toString()),
+                List.of(values));
     }
 }

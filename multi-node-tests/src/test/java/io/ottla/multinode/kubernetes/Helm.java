@@ -2,16 +2,30 @@ package io.ottla.multinode.kubernetes;
 
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Requirement;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The real Helm with the chart of this checkout. It never reads the user's own configuration or clusters. */
+/** The real Helm with a chart. It never reads the user's own configuration or clusters. */
 final class Helm {
     static final Path CHART = Build.source("packaging/helm/ottla");
 
+    private static final String RELEASE = "0c10b54565f5c002a83b901f64a5d856764c83ee";
+
     private Helm() {}
+
+    /** Unpacks the chart of 0.2.0, the first that was released, into this folder. */
+    static Path releasedChart(Path dir) {
+        String archive = dir.resolve("released.tar").toString();
+        String root = Build.source("").toString();
+        ClientProcess git = ClientProcess.command(
+                "git", "-C", root, "archive", "-o", archive, RELEASE, "packaging/helm", "docs/alerts.yml");
+        Requirement.require(git.run().exitCode() == 0, "the commit of 0.2.0 is missing: git fetch --unshallow");
+        ClientProcess.command("tar", "-xf", archive, "-C", dir.toString()).output();
+        return dir.resolve("packaging/helm/ottla");
+    }
 
     /**
      * A command that takes a release, the chart and values.
@@ -19,10 +33,10 @@ final class Helm {
      * @param home the folder of its own files, and of the file {@code kubeconfig} if it is to reach a server
      * @param values as for {@code --set}
      */
-    static ClientProcess command(Path home, List<String> words, List<String> values) {
+    static ClientProcess command(Path home, Path chart, List<String> words, List<String> values) {
         List<String> all = new ArrayList<>(List.of("helm"));
         all.addAll(words);
-        all.addAll(List.of("ottla", CHART.toString(), "--set", "image.repository=ottla"));
+        all.addAll(List.of("ottla", chart.toString(), "--set", "image.repository=ottla"));
         values.forEach(value -> all.addAll(List.of("--set", value)));
         return ClientProcess.command(all)
                 .within(Duration.ofMinutes(5))

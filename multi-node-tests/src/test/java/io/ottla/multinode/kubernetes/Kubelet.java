@@ -26,6 +26,8 @@ final class Kubelet implements AutoCloseable {
     private final Map<String, Pod> running = new TreeMap<>();
     private final List<String> stopped = new ArrayList<>();
 
+    private boolean startsNodes = true;
+
     Kubelet(Pod.Surroundings around, String namespace) {
         this.around = around;
         this.plane = around.plane();
@@ -44,6 +46,11 @@ final class Kubelet implements AutoCloseable {
         return stopped;
     }
 
+    /** From now on the pods of nodes stay pending. */
+    void runOnlyHooks() {
+        startsNodes = false;
+    }
+
     /** Starts, probes and stops pods. Returns the number of ready ones. */
     int step() {
         int ready = 0;
@@ -56,7 +63,9 @@ final class Kubelet implements AutoCloseable {
             } else if (object.at("/metadata").has("deletionTimestamp")) {
                 stop(name);
             } else if (pod == null) {
-                start(name);
+                if (startsNodes || isJob(object)) {
+                    start(name);
+                }
             } else if (isJob(pod)) {
                 reportEnd(object, pod);
             } else if (reportReadiness(object, pod)) {
@@ -72,7 +81,11 @@ final class Kubelet implements AutoCloseable {
     }
 
     private static boolean isJob(Pod pod) {
-        return pod.object().at("/spec/restartPolicy").asText().equals("Never");
+        return isJob(pod.object());
+    }
+
+    private static boolean isJob(JsonNode pod) {
+        return pod.at("/spec/restartPolicy").asText().equals("Never");
     }
 
     /** Each pod gets an address that none had before. */

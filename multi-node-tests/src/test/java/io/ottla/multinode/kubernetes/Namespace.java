@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A namespace with the "restricted" pod security standard, and the release "ottla" in it. Not thread-safe. */
 final class Namespace implements AutoCloseable {
@@ -51,6 +52,11 @@ final class Namespace implements AutoCloseable {
         values.addAll(List.of(more));
     }
 
+    /** The pods of nodes are created, and never run. */
+    void runOnlyHooks() {
+        kubelet.runOnlyHooks();
+    }
+
     void createSecret(String secret, Map<String, String> data) {
         plane.post(path("/api/v1", "secrets"), Map.of("metadata", Map.of("name", secret), "stringData", data));
     }
@@ -78,8 +84,14 @@ final class Namespace implements AutoCloseable {
 
     /** Installs or upgrades the release, with further values for this one call. Pods run meanwhile. */
     ClientProcess.Result helm(String... once) {
+        return helm(Helm.CHART, List.of(), once);
+    }
+
+    ClientProcess.Result helm(Path chart, List<String> options, String... once) {
+        List<String> words = new ArrayList<>(List.of("upgrade", "--install", "--namespace", name));
+        words.addAll(options);
         List<String> all = Stream.concat(values.stream(), Stream.of(once)).toList();
-        ClientProcess command = Helm.command(plane.folder(), List.of("upgrade", "--install", "--namespace", name), all);
+        ClientProcess command = Helm.command(plane.folder(), chart, words, all);
         CompletableFuture<ClientProcess.Result> result =
                 CompletableFuture.supplyAsync(command::run, task -> new Thread(task).start());
         until("Helm", ready -> result.isDone());
@@ -118,6 +130,12 @@ final class Namespace implements AutoCloseable {
         return kubelet.running().get("ottla-" + index);
     }
 
+    /** A node without a broker; null until it has started. */
+    @Nullable
+    Pod servicesPod(int index) {
+        return kubelet.running().get("ottla-services-" + index);
+    }
+
     /** The names of the nodes' pods that were stopped, in order. */
     List<String> stopped() {
         return kubelet.stopped();
@@ -126,7 +144,7 @@ final class Namespace implements AutoCloseable {
     /** What the hook's pods have said. */
     String hookLogs() {
         return kubelet.running().entrySet().stream()
-                .filter(pod -> pod.getKey().startsWith("ottla-scale-down"))
+                .filter(pod -> pod.getKey().matches(".*-(scale-down|check)-.*"))
                 .map(pod -> pod.getValue().log())
                 .collect(Collectors.joining());
     }
