@@ -112,8 +112,7 @@
 {{- $running := include "ottla.running" . | fromJson }}
 {{- $released := dig "metadata" "labels" "helm.sh/chart" "" $running | hasPrefix "ottla-0.2." }}
 {{- if and $released (dig "spec" "updateStrategy" "rollingUpdate" nil $running) (eq ((.Values.update).strategy | toString) "OnDelete") }}
-  {{- $patch := dict "spec" (dict "updateStrategy" (dict "type" "OnDelete" "rollingUpdate" nil)) | toJson }}
-  {{- fail (printf "to upgrade from 0.2.0 with OnDelete, first run: kubectl -n %s patch statefulset %s -p '%s'" .Release.Namespace (include "ottla.name" .) $patch) }}
+  {{- fail (printf "to upgrade from 0.2.0 with OnDelete, first run `kubectl -n %s delete statefulset %s --cascade=orphan`; the pods keep running" .Release.Namespace (include "ottla.name" .)) }}
 {{- end }}
 {{- end }}
 

@@ -18,7 +18,7 @@ data: {{- include "ottla.files" . | nindent 2 }}
 {{- $rendered := include "ottla.eachGroup" (list . "ottla.configMapWord") | splitList " " }}
 {{- $owners := list (include "ottla.name" .) (include "ottla.group" (dict "Brokerless" true "Release" .Release)) }}
 {{- $mounted := list }}
-{{- if include "ottla.running" . | fromJson }}
+{{- if .Release.IsUpgrade }}
   {{- range (lookup "v1" "Pod" .Release.Namespace "").items }}
     {{- if has (regexReplaceAll "-[0-9]+$" .metadata.name "") $owners }}
       {{- range .spec.volumes }}

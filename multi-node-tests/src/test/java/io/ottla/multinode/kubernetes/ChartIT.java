@@ -90,9 +90,7 @@ class ChartIT {
             namespace.runOnlyHooks();
             namespace.set("storage.size=1.5Ti", "storage.className=fast");
             assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
-            namespace.until(
-                    "the pods",
-                    ready -> namespace.get("/api/v1", "pods").get("items").size() == 3);
+            awaitPendingPods(namespace);
             JsonNode released = statefulSet(namespace);
             JsonNode maps = namespace.get("/api/v1", "configmaps/ottla");
 
@@ -124,14 +122,14 @@ class ChartIT {
             namespace.runOnlyHooks();
             assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
             namespace.set("update.skipCheck=true");
-            String advice = namespace.helm("update.strategy=OnDelete").err();
-            assertThat(advice).contains("patch statefulset ottla -p '");
-            Objects.requireNonNull(plane)
-                    .patch(
-                            "/apis/apps/v1/namespaces/strategy/statefulsets/ottla",
-                            Json.parse(advice.split("'", -1)[1]));
+            awaitPendingPods(namespace);
+            assertThat(namespace.helm("update.strategy=OnDelete").err()).contains("--cascade=orphan");
+            orphanThePods(namespace);
 
-            for (String strategy : List.of("OnDelete", "RollingUpdate", "OnDelete")) {
+            assertSucceeds(namespace.helm("update.strategy=OnDelete"));
+            assertThat(namespace.get("/api/v1", "configmaps/ottla").has("data")).isTrue();
+
+            for (String strategy : List.of("RollingUpdate", "OnDelete")) {
                 assertSucceeds(namespace.helm("update.strategy=" + strategy));
                 assertThat(statefulSet(namespace)
                                 .at("/spec/updateStrategy/type")
@@ -147,18 +145,10 @@ class ChartIT {
         try (Namespace namespace = namespace("resized")) {
             namespace.runOnlyHooks();
             assertSucceeds(namespace.helm());
-            namespace.until(
-                    "the pods",
-                    ready -> namespace.get("/api/v1", "pods").get("items").size() == 3);
+            awaitPendingPods(namespace);
             JsonNode pod = namespace.get("/api/v1", "pods/ottla-2").get("metadata");
 
-            namespace.delete("/apis/apps/v1", "statefulsets/ottla?propagationPolicy=Orphan");
-            namespace.until(
-                    "the deletion",
-                    ready -> namespace
-                            .get("/apis/apps/v1", "statefulsets")
-                            .get("items")
-                            .isEmpty());
+            orphanThePods(namespace);
             assertSucceeds(namespace.helm("storage.size=50Gi"));
             namespace.until(
                     "the adoption",
@@ -328,6 +318,22 @@ class ChartIT {
 
     private static Namespace namespace(String name) {
         return new Namespace(Objects.requireNonNull(plane), name, Containers.WITHOUT_IMAGE);
+    }
+
+    private static void awaitPendingPods(Namespace namespace) {
+        namespace.until(
+                "the pods",
+                ready -> namespace.get("/api/v1", "pods").get("items").size() == 3);
+    }
+
+    private static void orphanThePods(Namespace namespace) {
+        namespace.delete("/apis/apps/v1", "statefulsets/ottla?propagationPolicy=Orphan");
+        namespace.until(
+                "the deletion",
+                ready -> namespace
+                        .get("/apis/apps/v1", "statefulsets")
+                        .get("items")
+                        .isEmpty());
     }
 
     private static JsonNode statefulSet(Namespace namespace) {
