@@ -171,6 +171,16 @@ class NodeWarningsTest {
     }
 
     @Test
+    void aSettingLimitsTheSeriesOfTopics() throws Exception {
+        create("unshown", Map.of());
+        write("unshown", 1, 10);
+
+        assertThat(shown.scrape().lines())
+                .anyMatch(line -> line.matches("ottla_metrics_omitted\\{kind=\"topics\"} [1-9].*"))
+                .noneMatch(line -> line.contains("messagesin") && line.contains("unshown"));
+    }
+
+    @Test
     void theAlertRulesAndTheManualNameSeriesThatExist() throws IOException {
         List<String> series = shown.scrape().lines();
         List<String> selectors =
@@ -196,6 +206,7 @@ class NodeWarningsTest {
     private static OttlaCluster node(String logDirs) {
         return OttlaCluster.builder()
                 .set("log.dirs", logDirs)
+                .set("ottla.metrics.max.topics", "0")
                 .set("log.cleaner.backoff.ms", "50")
                 .set("log.initial.task.delay.ms", "0")
                 .set("log.retention.check.interval.ms", "100")

@@ -71,6 +71,15 @@ class LinkOperationsTest {
     }
 
     @Test
+    void warnsOfAMatchingTopicThatItNeverMirrors() {
+        EAST.create("__heartbeat.skips");
+
+        mirror("skips", Map.of("topics", ".*skips"));
+
+        WEST.awaitLink("skips", "/warnings/topics", "__heartbeat.skips");
+    }
+
+    @Test
     void aFailoverOfAPausedMirrorNamesTheOffsetsThatWereHeldBack() {
         EAST.create("frozen-out");
         mirror("frozen", Map.of());
