@@ -14,6 +14,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityListing;
 import io.ottla.coordinators.runtime.state.Turns;
 import java.time.Duration;
+import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -123,7 +124,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
                 memory.usedBy(ofUser.principal());
                 command = ofUser.command();
             }
-            if (memory.admits(command)) {
+            if (memory.admits(entity.growth(command))) {
                 turns.execute(command, moments.now());
             } else {
                 command.refuse(Errors.POLICY_VIOLATION);
@@ -163,6 +164,11 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
         @Override
         public void append(Turns.Write write) {
             shard.tell(new CoordinatorShard.Write(getContext().getSelf(), write.writeId(), write.records()));
+        }
+
+        @Override
+        public boolean admits(List<CoordinatorRecord> records) {
+            return memory.admits(entity.growth(records));
         }
 
         @Override

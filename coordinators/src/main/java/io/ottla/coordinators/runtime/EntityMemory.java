@@ -3,7 +3,6 @@ package io.ottla.coordinators.runtime;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
-import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityBudget;
 import io.ottla.limits.LimitRefusals;
@@ -73,9 +72,8 @@ public final class EntityMemory implements WarningSource {
             }
         }
 
-        /** Whether there is room for what the command adds. A command that adds nothing always has. */
-        boolean admits(CoordinatorCommand command) {
-            long more = entity.growth(command);
+        /** Whether there is room for so many bytes more. What adds nothing always has. */
+        boolean admits(long more) {
             if (more <= 0 || hasRoom(use, more)) {
                 return true;
             }

@@ -29,7 +29,7 @@ public final class Group implements Entity {
     private static final String DEAD = GroupPhase.DEAD.label();
     private static final String EMPTY = GroupPhase.EMPTY.label();
     private static final int MEMBER_BYTES = 500;
-    private static final int LARGE_METADATA_BYTES = 16 << 10;
+    private static final int PROTOCOL_BYTES = 100;
 
     private final String id;
     private final ConsumerContext context;
@@ -124,7 +124,12 @@ public final class Group implements Entity {
     public long heapBytes() {
         long bytes = Entity.super.heapBytes() + offsets.heapBytes() + sizes.bytes() + (long) MEMBER_BYTES * size();
         for (Member member : classic.members.all()) {
-            bytes += bytes(member.protocols) + member.assignment.get().length;
+            bytes += names(member.id, member.clientId, member.instanceId)
+                    + bytes(member.protocols)
+                    + member.assignment.get().length;
+        }
+        for (String pendingId : classic.members.pending.keySet()) {
+            bytes += MEMBER_BYTES + pendingId.length();
         }
         return bytes;
     }
@@ -134,18 +139,35 @@ public final class Group implements Entity {
         if (command instanceof GroupCommand.CommitOffsets commit) {
             return commit.offsets().stream().mapToLong(offsets::growth).sum();
         }
-        long more = command instanceof GroupCommand.Join join ? bytes(join.protocols()) : sizes.growth(command);
+        long more = 0;
+        if (command instanceof GroupCommand.Join join) {
+            Member known = classic.members.find(join.memberId());
+            more = bytes(join.protocols())
+                    + (known == null
+                            ? MEMBER_BYTES + names(join.freshId(), join.clientId(), join.instanceId())
+                            : -bytes(known.protocols));
+        }
         boolean begins = isVacant()
                 && (command instanceof GroupCommand.Join
                         || !((GroupCommand) command).memberId().isEmpty());
-        // A full node still lets ordinary members join and replace each other.
-        return begins || more > LARGE_METADATA_BYTES ? BASE_BYTES + more : 0;
+        return begins ? BASE_BYTES + more : more;
+    }
+
+    @Override
+    public long growth(List<CoordinatorRecord> records) {
+        return sizes.growth(records);
+    }
+
+    private static long names(String memberId, String clientId, Optional<String> instanceId) {
+        return memberId.length() + clientId.length() + instanceId.orElse("").length();
     }
 
     private static long bytes(List<JoinProtocol> protocols) {
         long bytes = 0;
         for (JoinProtocol protocol : protocols) {
-            bytes += protocol.metadata().get().length;
+            bytes += PROTOCOL_BYTES
+                    + protocol.name().length()
+                    + protocol.metadata().get().length;
         }
         return bytes;
     }

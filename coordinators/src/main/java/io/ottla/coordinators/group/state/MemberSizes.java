@@ -1,70 +1,156 @@
 package io.ottla.coordinators.group.state;
 
+import io.ottla.coordinators.group.state.assignor.PartitionSet;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.group.state.streams.StreamsRecord;
-import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** About how much heap the subscriptions and the topology of a consumer, share or streams group take (safety rule X1). */
+/** About how much heap the records of a consumer, share or streams group take (safety rule X1). */
 final class MemberSizes {
     private static final int NAME_BYTES = 100;
 
-    /** No member has this id. */
-    private static final String TOPOLOGY = "";
+    /** A member's target is held again as its assignment, and in an index. */
+    private static final int TOPIC_BYTES = 400;
 
-    private final Map<String, Long> byMember = new HashMap<>(0);
+    private static final int PARTITION_BYTES = 20;
+    private static final int TASK_BYTES = 400;
+
+    /** The share coordinators hold a state for each, on any node. The group's user pays for it here. */
+    private static final int SHARE_PARTITION_BYTES = 1_500;
+
+    private final Map<Part, Long> sizes = new HashMap<>(0);
     private long bytes;
+
+    private enum Kind {
+        SUBSCRIPTION,
+        TARGET,
+        PATTERN,
+        TOPOLOGY,
+        STATES
+    }
+
+    /** What a later record replaces: that of one member or pattern, or of the group. */
+    private record Part(Kind kind, String of) {}
+
+    private record Size(Part part, long bytes) {
+        Size(Kind kind, String of, Optional<Long> bytes) {
+            this(new Part(kind, of), bytes.orElse(0L));
+        }
+    }
 
     long bytes() {
         return bytes;
     }
 
     void replay(CoordinatorRecord record) {
+        size(record).ifPresent(size -> {
+            bytes += growth(size);
+            sizes.compute(size.part(), (same, before) -> size.bytes() == 0 ? null : size.bytes());
+        });
+    }
+
+    /** What these records would add. */
+    long growth(List<CoordinatorRecord> records) {
+        long more = 0;
+        for (CoordinatorRecord record : records) {
+            more += size(record).map(this::growth).orElse(0L);
+        }
+        return more;
+    }
+
+    private long growth(Size size) {
+        return size.bytes() - sizes.getOrDefault(size.part(), 0L);
+    }
+
+    private static Optional<Size> size(CoordinatorRecord record) {
+        if (record instanceof ConsumerRecord consumer) {
+            return Optional.ofNullable(ofConsumers(consumer));
+        }
+        if (record instanceof ShareRecord share) {
+            return Optional.ofNullable(ofShare(share));
+        }
+        return Optional.ofNullable(record instanceof StreamsRecord streams ? ofStreams(streams) : null);
+    }
+
+    private static @Nullable Size ofConsumers(ConsumerRecord record) {
         if (record instanceof ConsumerRecord.MemberSubscribed member) {
-            put(member.memberId(), Optional.of(names(member.subscription().topicNames())));
+            return new Size(
+                    Kind.SUBSCRIPTION,
+                    member.memberId(),
+                    Optional.of(text(member.subscription())
+                            + names(member.subscription().topicNames())));
         } else if (record instanceof ConsumerRecord.MemberRemoved member) {
-            put(member.memberId(), Optional.empty());
-        } else if (record instanceof ShareRecord.Subscribed member) {
-            put(member.memberId(), member.value().map(subscription -> names(subscription.topicNames())));
-        } else if (record instanceof StreamsRecord.Joined member) {
-            put(member.memberId(), member.value().map(MemberSizes::text));
+            return new Size(Kind.SUBSCRIPTION, member.memberId(), Optional.empty());
+        } else if (record instanceof ConsumerRecord.MemberTargeted member) {
+            return new Size(Kind.TARGET, member.memberId(), Optional.of(partitions(member.target())));
+        } else if (record instanceof ConsumerRecord.MemberTargetRemoved member) {
+            return new Size(Kind.TARGET, member.memberId(), Optional.empty());
+        } else if (record instanceof ConsumerRecord.PatternResolved pattern) {
+            return new Size(
+                    Kind.PATTERN,
+                    pattern.pattern(),
+                    Optional.of(names(pattern.resolved().topics())));
+        } else if (record instanceof ConsumerRecord.PatternRemoved pattern) {
+            return new Size(Kind.PATTERN, pattern.pattern(), Optional.empty());
+        }
+        return null;
+    }
+
+    private static @Nullable Size ofShare(ShareRecord record) {
+        if (record instanceof ShareRecord.Subscribed member) {
+            return new Size(
+                    Kind.SUBSCRIPTION,
+                    member.memberId(),
+                    member.value().map(one -> text(one) + names(one.topicNames())));
+        } else if (record instanceof ShareRecord.Targeted member) {
+            return new Size(Kind.TARGET, member.memberId(), member.value().map(MemberSizes::partitions));
+        } else if (record instanceof ShareRecord.States states) {
+            return new Size(
+                    Kind.STATES,
+                    "",
+                    states.value()
+                            .map(all -> (long) SHARE_PARTITION_BYTES
+                                    * (all.initializing().size()
+                                            + all.initialized().size())));
+        }
+        return null;
+    }
+
+    private static @Nullable Size ofStreams(StreamsRecord record) {
+        if (record instanceof StreamsRecord.Joined member) {
+            return new Size(Kind.SUBSCRIPTION, member.memberId(), member.value().map(one -> 2 * text(one)));
+        } else if (record instanceof StreamsRecord.Targeted member) {
+            return new Size(
+                    Kind.TARGET,
+                    member.memberId(),
+                    member.value()
+                            .map(tasks -> (long) TASK_BYTES
+                                    * (tasks.active().size()
+                                            + tasks.standby().size()
+                                            + tasks.warmup().size())));
         } else if (record instanceof StreamsRecord.TopologySet topology) {
-            put(TOPOLOGY, topology.value().map(MemberSizes::text));
+            return new Size(Kind.TOPOLOGY, "", topology.value().map(one -> 2 * text(one)));
         }
-    }
-
-    /** What a heartbeat would add. Most heartbeats repeat nothing, and add nothing. */
-    long growth(CoordinatorCommand command) {
-        if (command instanceof ConsumerGroupCommand.Heartbeat beat) {
-            return more(beat.memberId(), beat.ask().topicNames().map(MemberSizes::names));
-        } else if (command instanceof ShareGroupCommand.Heartbeat beat) {
-            return more(beat.memberId(), beat.ask().topicNames().map(MemberSizes::names));
-        } else if (command instanceof StreamsGroupCommand.Heartbeat beat) {
-            return more(TOPOLOGY, beat.ask().topology().map(MemberSizes::text));
-        }
-        return 0;
-    }
-
-    private long more(String member, Optional<Long> size) {
-        return size.map(now -> now - byMember.getOrDefault(member, 0L)).orElse(0L);
-    }
-
-    private void put(String member, Optional<Long> size) {
-        bytes += size.orElse(0L) - byMember.getOrDefault(member, 0L);
-        byMember.compute(member, (same, before) -> size.orElse(null));
+        return null;
     }
 
     private static long names(Collection<String> names) {
-        return names.stream().mapToLong(name -> NAME_BYTES + name.length()).sum();
+        return (long) NAME_BYTES * names.size();
+    }
+
+    private static long partitions(PartitionSet partitions) {
+        return (long) TOPIC_BYTES * partitions.topics().size() + (long) PARTITION_BYTES * partitions.size();
     }
 
     /** The text of a record names all that it holds. */
     private static long text(Object record) {
-        return 2L * record.toString().length();
+        return record.toString().length();
     }
 }

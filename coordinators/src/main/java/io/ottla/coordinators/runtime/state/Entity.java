@@ -51,6 +51,11 @@ public interface Entity {
         return 0;
     }
 
+    /** About how much the records of a decision add to it, beyond what its command told. */
+    default long growth(List<CoordinatorRecord> records) {
+        return 0;
+    }
+
     /** As it appears in lists. */
     EntityListing listing();
 }

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class EntityBudget {
     private static final int SMALL_BYTES = 64 << 10;
 
+    /** About what a member takes, at most. */
+    private static final int ORDINARY_GROWTH_BYTES = 16 << 10;
+
     /** In the last quarter, a principal may hold one byte for this many that are free. */
     private static final int FREE_FOR_EACH = 8;
 
@@ -42,8 +45,14 @@ public final class EntityBudget {
     /** Whether an entity may grow by this much. */
     public boolean admits(Use entity, long moreBytes) {
         long free = limitBytes - usedBytes - moreBytes;
-        long small = byOwner.getOrDefault(entity.owner(), Held.NOTHING).smallBytes() + moreBytes;
-        return free >= limitBytes / 4 || (entity.bytes() + moreBytes <= SMALL_BYTES && small * FREE_FOR_EACH <= free);
+        Held held = byOwner.getOrDefault(entity.owner(), Held.NOTHING);
+        boolean hasFew =
+                entity.bytes() + moreBytes <= SMALL_BYTES && (held.smallBytes() + moreBytes) * FREE_FOR_EACH <= free;
+        // Running applications replace their members. The user who has filled the memory stops sooner.
+        boolean goesOn = entity.bytes() > 0
+                && moreBytes <= ORDINARY_GROWTH_BYTES
+                && free >= (held.bytes() > limitBytes / 4 ? limitBytes / 8 : 0);
+        return free >= limitBytes / 4 || hasFew || goesOn;
     }
 
     /** An entity has changed its size or got an owner. */

@@ -41,6 +41,11 @@ public final class Turns {
         /** Takes what is to be appended, in order. */
         void append(Write write);
 
+        /** Whether there is memory for the records that a command has caused. */
+        default boolean admits(List<CoordinatorRecord> records) {
+            return true;
+        }
+
         /** State has changed, and answers are about to be given. */
         void beforeAnswers();
 
@@ -98,10 +103,7 @@ public final class Turns {
             give(pending.takeAnswers());
         } else {
             refuse(pending.takeAnswers(), pending.error());
-            Outcome outcome = ask(() -> entity.onRefused(pending.outcome(), now));
-            if (outcome != null) {
-                carryOut(outcome, CommandOrdering.ALONE_IF_IT_WRITES, now);
-            }
+            afterRefusal(pending.outcome(), now);
         }
         proceed(now);
     }
@@ -176,8 +178,18 @@ public final class Turns {
         Outcome outcome = ask(() -> entity.decide(command, now));
         if (outcome == null) {
             command.refuse(Errors.UNKNOWN_SERVER_ERROR);
-        } else {
+        } else if (!outcome.writes() || host.admits(outcome.records())) {
             carryOut(outcome, command.pace(), now);
+        } else {
+            refuse(outcome.answers(), Errors.POLICY_VIOLATION);
+            afterRefusal(outcome, now);
+        }
+    }
+
+    private void afterRefusal(Outcome refused, Moment now) {
+        Outcome outcome = ask(() -> entity.onRefused(refused, now));
+        if (outcome != null) {
+            carryOut(outcome, CommandOrdering.ALONE_IF_IT_WRITES, now);
         }
     }
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * until every partition has one, by this coordinator or the next, and only then may the next transaction begin.
  */
 public final class Transaction implements Entity {
+    private static final long PARTITION_BYTES = 150;
+
     /** After so long records that were refused are tried again. */
     private static final long RETRY_MS = 500L;
 
@@ -74,7 +76,21 @@ public final class Transaction implements Entity {
 
     @Override
     public long growth(CoordinatorCommand command) {
-        return isVacant() && command instanceof TransactionCommand.Init ? BASE_BYTES : 0;
+        StoredTransaction now = stored;
+        if (now != null && command instanceof TransactionCommand.AddPartitions add) {
+            return PARTITION_BYTES
+                    * add.partitions().stream()
+                            .filter(one -> !now.partitions().contains(one))
+                            .count();
+        }
+        return now == null && command instanceof TransactionCommand.Init ? BASE_BYTES : 0;
+    }
+
+    @Override
+    public long heapBytes() {
+        StoredTransaction now = stored;
+        return Entity.super.heapBytes()
+                + (now == null ? 0 : PARTITION_BYTES * now.partitions().size());
     }
 
     @Override

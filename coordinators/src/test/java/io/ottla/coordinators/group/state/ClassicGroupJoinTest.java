@@ -15,6 +15,19 @@ class ClassicGroupJoinTest {
     private final TestGroup group = new TestGroup();
 
     @Test
+    void memberIdsThatAreNeverUsedCountForTheHeap() {
+        TestGroup abandoned = new TestGroup();
+        for (int joins = 0; joins < 1_000; joins++) {
+            abandoned.join("");
+        }
+
+        assertThat(abandoned.group.heapBytes()).isGreaterThan(500_000);
+        assertThat(abandoned.group.growth(
+                        abandoned.joining("", Optional.empty(), "consumer", List.of(), 10_000, true, new Asked<>())))
+                .isGreaterThan(500);
+    }
+
+    @Test
     void handsOutAnIdBeforeItLetsAMemberIn() {
         JoinResult first = group.join("").get();
 

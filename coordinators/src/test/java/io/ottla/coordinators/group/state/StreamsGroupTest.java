@@ -52,6 +52,16 @@ class StreamsGroupTest {
     }
 
     @Test
+    void tasksCountForTheHeapBeforeTheyAreWritten() {
+        app.topics = TestTopics.EMPTY.with("lines", 5_000).with("words", 5_000).with("log", 5_000);
+
+        app.beat("a", 0).accepted();
+
+        assertThat(app.group.heapBytes()).isBetween(4_000_000L, 4_100_000L);
+        assertThat(new TestStreamsGroup().group.growth(app.log)).isBetween(4_000_000L, 4_100_000L);
+    }
+
+    @Test
     void aTopologyWithTooManyTasksGetsNoneAndNoInternalTopics() {
         app.topics = TestTopics.EMPTY.with("lines", 50_001);
 

@@ -32,6 +32,20 @@ class EntityBudgetTest {
     }
 
     @Test
+    void groupsThatExistTakeMembersLongerIfTheirUserHasNotFilledTheMemory() {
+        Use bobs = new Use(BOB, LARGE);
+        budget.change(Use.NONE, bobs);
+        Use alices = new Use(ALICE, 80_000_000);
+        budget.change(Use.NONE, alices);
+        assertThat(budget.admits(alices, SMALL)).isTrue();
+        assertThat(budget.admits(bobs, LARGE)).isFalse();
+
+        budget.change(Use.NONE, new Use(ALICE, 7_000_000));
+        assertThat(budget.admits(alices, SMALL)).isFalse();
+        assertThat(budget.admits(bobs, SMALL)).isTrue();
+    }
+
+    @Test
     void whatWasLoadedCountsAndBelongsToItsFirstUser() {
         Use loaded = new Use(null, 80_000_000);
         budget.change(Use.NONE, loaded);

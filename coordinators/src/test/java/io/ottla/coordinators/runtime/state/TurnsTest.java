@@ -17,6 +17,7 @@ class TurnsTest {
     private final List<RuntimeException> failures = new ArrayList<>();
     private final Notes notes = new Notes();
     private final Turns turns = new Turns(notes, new LogOfTest(), PATIENCE_MS);
+    private boolean hasMemory = true;
 
     @Test
     void tellsWhoWaitsForAWriteToTryAgainAndTakesItAllTheSame() {
@@ -43,6 +44,17 @@ class TurnsTest {
         assertThat(second).containsExactly(Errors.COORDINATOR_NOT_AVAILABLE);
         assertThat(log).hasSize(1);
         assertThat(turns.isIdle()).isTrue();
+    }
+
+    @Test
+    void recordsWithoutMemoryAreNotWritten() {
+        hasMemory = false;
+        assertThat(note(1)).containsExactly(Errors.POLICY_VIOLATION);
+        assertThat(log).isEmpty();
+
+        hasMemory = true;
+        note(2);
+        assertThat(log).hasSize(1);
     }
 
     @Test
@@ -219,6 +231,11 @@ class TurnsTest {
         @Override
         public void append(Turns.Write write) {
             log.add(write);
+        }
+
+        @Override
+        public boolean admits(List<CoordinatorRecord> records) {
+            return hasMemory;
         }
 
         @Override

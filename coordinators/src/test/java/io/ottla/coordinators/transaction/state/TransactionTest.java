@@ -33,6 +33,20 @@ class TransactionTest {
     }
 
     @Test
+    void itsPartitionsCountForTheHeap() {
+        InitResult producer = transaction.init();
+        long empty = transaction.state().heapBytes();
+        var add = new TransactionCommand.AddPartitions(
+                ID, TestTransaction.producer(producer), Set.of(ORDERS, BILLS), true, answer -> {});
+        assertThat(transaction.state().growth(add)).isEqualTo(300);
+
+        transaction.tell(add);
+
+        assertThat(transaction.state().heapBytes()).isEqualTo(empty + 300);
+        assertThat(transaction.state().growth(add)).isZero();
+    }
+
+    @Test
     void asksForAFreshIdWhenItNeedsOne() {
         InitResult asked = transaction.ask(
                 reply -> new TransactionCommand.Init(ID, TIMEOUT_MS, Optional.empty(), OptionalLong.empty(), reply));
