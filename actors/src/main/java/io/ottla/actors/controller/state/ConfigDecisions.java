@@ -51,9 +51,8 @@ public final class ConfigDecisions {
             }
         });
         try {
-            if (!events.isEmpty()) {
-                room.requireSettings(image, resource);
-            }
+            room.requireSettings(
+                    image, resource, MetadataReplay.replay(image, events).config(resource));
             if (resource.type() == ConfigResource.Type.TOPIC) {
                 events.addAll(TierSwitch.ofSettings(MetadataReplay.replay(image, events), resource.name()));
                 events.addAll(

@@ -38,24 +38,40 @@ public record MetadataRoom(long heapBytes) {
         }
     }
 
-    /** Refuses the first settings of a group if those of all groups are too large. A group need not exist to have settings. */
-    void requireSettings(MetadataImage image, ConfigResource resource) {
-        if (resource.type() != ConfigResource.Type.GROUP
-                || !image.config(resource).isEmpty()) {
+    /**
+     * Refuses settings that take more than before, if those of all groups or of all topics would then be too large. A group need not exist to
+     * have settings.
+     */
+    void requireSettings(MetadataImage image, ConfigResource resource, Map<String, String> wanted) {
+        long bytes = bytes(resource, wanted) - bytes(resource, image.config(resource));
+        if (bytes <= 0) {
             return;
         }
-        long bytes = resource.name().length();
         for (var known : image.configs().entrySet()) {
             bytes += known.getKey().type() == resource.type() ? bytes(known.getKey(), known.getValue()) : 0;
         }
         if (bytes > heapBytes / SETTINGS_DIVISOR) {
             throw new CommandRejectedException(
                     Errors.POLICY_VIOLATION,
-                    "The settings of groups fill their share of the heap. Delete those of unused groups, or raise the heap in OTTLA_HEAP_OPTS.");
+                    (resource.type() == ConfigResource.Type.GROUP
+                                    ? "The settings of groups"
+                                    : "The long settings of topics")
+                            + " fill their share of the heap. Delete unused ones, or raise the heap in OTTLA_HEAP_OPTS.");
         }
     }
 
+    /** Topics are bounded by their replicas, so only their long values count. */
     private static long bytes(ConfigResource resource, Map<String, String> settings) {
-        return (long) settings.size() * (SETTING_BYTES + resource.name().length());
+        long ofLongValues = settings.values().stream()
+                .mapToLong(value -> Math.max(0, value.length() - SETTING_BYTES))
+                .sum();
+        return switch (resource.type()) {
+            case GROUP ->
+                ofLongValues
+                        + (long) settings.size()
+                                * (SETTING_BYTES + resource.name().length());
+            case TOPIC -> ofLongValues;
+            default -> 0;
+        };
     }
 }

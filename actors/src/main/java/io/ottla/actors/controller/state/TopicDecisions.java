@@ -99,6 +99,7 @@ public final class TopicDecisions {
             replicationFactor = placed.get(0).size();
         }
         defaults.room().requireReplicas(image, wanted.name(), placed);
+        defaults.room().requireSettings(image, ConfigResource.topic(wanted.name()), wanted.configs());
         Uuid id = randomId(image);
         List<MetadataEvent> events = new ArrayList<>();
         events.add(new MetadataEvent.TopicCreated(wanted.name(), id, replicationFactor, placed));

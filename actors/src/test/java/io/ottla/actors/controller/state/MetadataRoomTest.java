@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.MorePartitions;
@@ -8,6 +9,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import java.util.List;
@@ -52,6 +54,27 @@ class MetadataRoomTest {
         assertThat(image.configs()).hasSize(19);
         assertThat(configs.alter(image, setting(29, "50000")).answer().error()).isEqualTo(Errors.POLICY_VIOLATION);
         assertThat(configs.alter(image, setting(10, "60000")).events()).hasSize(1);
+    }
+
+    @Test
+    void longValuesCountForGroupsAndForTopics() {
+        Map<String, String> tags = Map.of("streams.rack.aware.assignment.tags", "t".repeat(30_000));
+        for (ConfigResource.Type type : List.of(ConfigResource.Type.GROUP, ConfigResource.Type.TOPIC)) {
+            MetadataImage image = Clusters.of(1);
+            for (int number = 0; number < 6; number++) {
+                ConfigResource resource = new ConfigResource(type, "n" + number);
+                ROOM.requireSettings(image, resource, tags);
+                image = MetadataReplay.replay(
+                        image,
+                        new MetadataEvent.ConfigChanged(
+                                resource, "long", tags.values().stream().findAny()));
+            }
+            MetadataImage full = image;
+
+            assertThatThrownBy(() -> ROOM.requireSettings(full, new ConfigResource(type, "another"), tags))
+                    .isInstanceOf(CommandRejectedException.class);
+            ROOM.requireSettings(full, new ConfigResource(type, "short"), Map.of("retention.ms", "1000"));
+        }
     }
 
     private static NewTopic topic(String name) {
