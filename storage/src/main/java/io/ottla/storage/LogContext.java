@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.FileHandles;
 import io.ottla.storage.disk.PageCache;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param root the log directory
  * @param handles the open files
  * @param options the directory's settings
+ * @param reserve the room that appends leave, if the options say so
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
  * @param cutTails the stray logs with committed records that a replica has cut
@@ -25,15 +27,21 @@ public record LogContext(
         Path root,
         FileHandles handles,
         LogDirectoryOptions options,
+        DiskReserve reserve,
         DirectoryCheckpoints checkpoints,
         ThreadLocal<BatchValidator> validators,
         Set<Path> cutTails) {
     public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
+        DiskReserve reserve = new DiskReserve(disk, root);
+        if (options.keepsReserve()) {
+            reserve.releaseIfNeeded();
+        }
         return new LogContext(
                 disk,
                 root,
                 new FileHandles(disk, options.maxOpenFiles(), PageCache.ofThisMachine()),
                 options,
+                reserve,
                 DirectoryCheckpoints.read(disk, root),
                 ThreadLocal.withInitial(BatchValidator::new),
                 ConcurrentHashMap.newKeySet());

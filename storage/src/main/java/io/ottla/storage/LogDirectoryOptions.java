@@ -8,14 +8,16 @@ import io.ottla.storage.producer.ProducerMemory;
  * @param maxOpenFiles most files held open while idle
  * @param maxProducersPerLog most producers remembered for one partition; beyond it the one silent longest is forgotten
  * @param producerMemory the bound on the producers of all logs, which the directories of a node share
+ * @param keepsReserve whether appends stop before the disk is full
  */
-public record LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog, ProducerMemory producerMemory) {
+public record LogDirectoryOptions(
+        int maxOpenFiles, int maxProducersPerLog, ProducerMemory producerMemory, boolean keepsReserve) {
     /** 10,000 files, 100,000 producers. */
     public static final LogDirectoryOptions DEFAULT = new LogDirectoryOptions(10_000, 100_000);
 
-    /** Without a bound on the producers of all logs together. */
+    /** Without a reserve, and without a bound on the producers of all logs together. */
     public LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog) {
-        this(maxOpenFiles, maxProducersPerLog, new ProducerMemory(Long.MAX_VALUE));
+        this(maxOpenFiles, maxProducersPerLog, new ProducerMemory(Long.MAX_VALUE), false);
     }
 
     /** Refuses bounds that leave no room to work. */

@@ -132,6 +132,16 @@ public final class LogView {
         return bytes;
     }
 
+    /** The bytes of the sealed segments that tiered storage has too. */
+    public long storedBytes() {
+        long storedEnd = LogRetention.storedEnd(this);
+        long bytes = 0;
+        for (int i = 0; i < sealed.length && segment(i + 1).baseOffset() <= storedEnd; i++) {
+            bytes += sealed[i].size();
+        }
+        return bytes;
+    }
+
     /** Number of segments. */
     public int segmentCount() {
         return sealed.length + 1;

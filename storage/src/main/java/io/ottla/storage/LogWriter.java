@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.config.ServiceTopics;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,13 +9,24 @@ import java.util.Optional;
 /** Writes checked batches at the end of a log, all or nothing, and starts new segments. Used by the log's single writer. */
 final class LogWriter {
     private final LogState log;
+    private final boolean ofService;
 
     LogWriter(LogState log) {
         this.log = log;
+        this.ofService = ServiceTopics.isOne(log.partition.topic());
     }
 
     /** Writes a chunk and takes it in. Returns false, and has undone everything, when the disk is full. */
     boolean write(AppendChunk chunk, long nowMs) {
+        if (log.context.options().keepsReserve()
+                && !log.context
+                        .reserve()
+                        .admits(
+                                chunk.bytes().remaining(),
+                                ofService || chunk.marker().isPresent())) {
+            log.timesDiskWasFull++;
+            return false;
+        }
         Optional<AbortedTransaction> aborted = chunk.marker().flatMap(log.producers::abortedBy);
         int abortedBefore = log.segments.active().aborted().count();
         ByteBuffer bytes = chunk.bytes();

@@ -128,7 +128,7 @@ class ProducerMemoryTest {
     }
 
     private LogDirectory directory(ProducerMemory producers) {
-        return LogDirectory.open(disk, Fixture.ROOT, new LogDirectoryOptions(100, 100_000, producers));
+        return LogDirectory.open(disk, Fixture.ROOT, new LogDirectoryOptions(100, 100_000, producers, false));
     }
 
     private static PartitionLog open(LogDirectory directory, int number) {

@@ -7,7 +7,8 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
 /**
- * What a broker's log directories hold. Reports are not journaled.
+ * What a broker's log directories hold. Reports are not journaled. Segments that the store has count as free space, and not as bytes of their
+ * replica: they are trimmed when the disk needs room, and a new replica does not copy them.
  *
  * @param sequenceNr the metadata that the broker had applied when it measured
  * @param directories in the order that {@link ReplicaLoad#directory} refers to

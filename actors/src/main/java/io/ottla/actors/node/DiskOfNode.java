@@ -15,6 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class DiskOfNode implements AutoCloseable {
     private final ExecutorService flushes;
     private final ExecutorService writeBack;
     private final ExecutorService reads;
+    private final AtomicBoolean tending = new AtomicBoolean();
     private int logs;
     private volatile boolean failed;
     private volatile double usedPercent;
@@ -111,6 +113,16 @@ final class DiskOfNode implements AutoCloseable {
     /** The threads for reads that clients wait for. */
     Executor reads() {
         return reads;
+    }
+
+    /** A disk that hangs is not asked again meanwhile. */
+    void tendReserve() {
+        if (!failed && tending.compareAndSet(false, true)) {
+            disk.execute(() -> {
+                directory.tendReserve();
+                tending.set(false);
+            });
+        }
     }
 
     /** Nobody waits for a deletion, so its failure is kept for a retry. */

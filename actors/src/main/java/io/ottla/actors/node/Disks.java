@@ -379,6 +379,11 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
     }
 
+    /** Has each directory keep its reserve. */
+    void tendReserves() {
+        disks.forEach(DiskOfNode::tendReserve);
+    }
+
     /** Writes the checkpoints of every directory, on its own thread. */
     void checkpoint() {
         disks.stream()

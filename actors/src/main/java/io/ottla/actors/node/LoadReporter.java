@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,8 @@ final class LoadReporter {
         }
         waiting = null;
         Cordon cordon = Cordon.of(parts.settings().started());
-        List<TopicLoad> topics = topics(replicas);
+        Map<Integer, Long> stored = new HashMap<>();
+        List<TopicLoad> topics = topics(replicas, stored);
         // A replica that has left must not count as used space, or the balancer would move another in its place.
         replicas.deletionsQueued()
                 .thenCompose(queued -> parts.disks().measure())
@@ -75,8 +77,9 @@ final class LoadReporter {
                                 identity.nodeId(),
                                 identity.incarnation(),
                                 sequenceNr,
-                                directories.stream()
-                                        .map(one -> load(one, cordon))
+                                IntStream.range(0, directories.size())
+                                        .mapToObj(number ->
+                                                load(directories.get(number), stored.getOrDefault(number, 0L), cordon))
                                         .toList(),
                                 topics),
                         parts.disks().reads())
@@ -88,12 +91,12 @@ final class LoadReporter {
                 });
     }
 
-    private static DirectoryLoad load(LogDirs.Description directory, Cordon cordon) {
+    private static DirectoryLoad load(LogDirs.Description directory, long storedBytes, Cordon cordon) {
         String path = Path.of(directory.path()).toAbsolutePath().normalize().toString();
         return new DirectoryLoad(
                 path,
                 directory.totalBytes(),
-                directory.usableBytes(),
+                Math.min(directory.totalBytes(), directory.usableBytes() + storedBytes),
                 directory.failed(),
                 cordon.covers(path),
                 !directory.failed() && Files.isDirectory(Path.of(path, "quorum")));
@@ -105,7 +108,8 @@ final class LoadReporter {
         }
     }
 
-    private List<TopicLoad> topics(LocalReplicas replicas) {
+    /** Adds to {@code stored} the bytes of each directory that the store has too. */
+    private List<TopicLoad> topics(LocalReplicas replicas, Map<Integer, Long> stored) {
         long nowMs = Uptime.ms();
         Map<PartitionHandle, Growth> next = new HashMap<>();
         Map<Uuid, List<ReplicaLoad>> byTopic = new HashMap<>();
@@ -114,7 +118,11 @@ final class LoadReporter {
             if (directory != LoadReport.NO_DIRECTORY) {
                 PartitionView view = replica.view();
                 long rate = 0;
+                long bytes = 0;
                 if (view != null) {
+                    long inStore = view.log().storedBytes();
+                    stored.merge(directory, inStore, Long::sum);
+                    bytes = view.log().sizeInBytes() - inStore;
                     Growth now = growth.getOrDefault(
                                     replica, new Growth(view.log().logEndOffset(), nowMs, 0))
                             .until(view.log(), nowMs);
@@ -128,7 +136,7 @@ final class LoadReporter {
                                 directory,
                                 parts.disks().numberOf(future == null ? null : future.directory()),
                                 replicas.isMovedByBalancer(replica),
-                                view == null ? 0 : view.log().sizeInBytes(),
+                                bytes,
                                 rate,
                                 replica.isOffline()));
             }

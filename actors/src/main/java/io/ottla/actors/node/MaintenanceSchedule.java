@@ -14,6 +14,9 @@ import java.util.function.LongSupplier;
 final class MaintenanceSchedule {
     private static final String PRODUCERS_INTERVAL = "producer.id.expiration.check.interval.ms";
 
+    /** On a full disk, what an operator has deleted or shortened must go soon (safety rule R13). */
+    private static final long RETENTION_WHILE_FULL_MS = 5_000;
+
     private final BrokerParts parts;
     private final LongSupplier elapsedMs;
     private long retentionDueMs;
@@ -52,6 +55,10 @@ final class MaintenanceSchedule {
         BrokerSettings settings = parts.settings().get();
         long time = parts.clock().millis();
         parts.partitions().fullDisks().measure(now);
+        parts.disks().tendReserves();
+        if (!parts.partitions().fullDisks().directories().isEmpty()) {
+            retentionDueMs = Math.min(retentionDueMs, now + RETENTION_WHILE_FULL_MS);
+        }
         if (now >= retentionDueMs) {
             retentionDueMs = after(now, settings.getLong("log.retention.check.interval.ms"));
             replicas.all().forEach(replica -> maintain(replica, time));

@@ -7,9 +7,10 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.StalledFollower;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Finds the replicas of this node that are offline or damaged, do not get further as followers, or fail in a background job. */
+/** Finds the replicas of this node that are offline or damaged, lack room, do not get further as followers, or fail in a background job. */
 record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
     @Override
     public void look(long nowMs, Consumer<Finding> found) {
@@ -26,6 +27,13 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                                         : "; they are copied from any replica that has them"),
                         0));
             }
+        }
+        for (Path directory : partitions.fullDisks().directories()) {
+            found.accept(Finding.of(
+                    WarningKind.FULL_DISK,
+                    directory.toString(),
+                    "its disk is full, so it takes no records: delete a topic or records, shorten a retention, or enlarge the disk",
+                    0));
         }
         for (StalledFollower follower : partitions.stalledFollowers()) {
             found.accept(Finding.of(

@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The log directories of this node that are full. The first refused write tells all replicas in the directory, so that they leave their ISRs
- * (safety rule R7). Only full disks are measured. Thread-safe.
+ * (safety rule R7). The replicas of the services' topics may use the reserve, so they go on until a write of theirs is refused (R13).
+ * Only full disks are measured. Thread-safe.
  */
 public final class FullDisks {
     private static final Logger LOG = LoggerFactory.getLogger(FullDisks.class);
@@ -41,34 +42,40 @@ public final class FullDisks {
     /** Measures each full disk on its own thread. To be called about once a second, with the {@code Uptime}. */
     public void measure(long nowMs) {
         for (Watched disk : disks.values()) {
-            if (disk.full && disk.measuring.compareAndSet(false, true)) {
+            if ((disk.full || disk.fullForServices) && disk.measuring.compareAndSet(false, true)) {
                 disk.home.threads().disk().execute(() -> disk.measure(nowMs));
             }
         }
     }
 
-    boolean hasRoom(LogDirectory directory) {
+    boolean hasRoom(LogDirectory directory, boolean ofService) {
         Watched disk = disks.get(directory);
-        return disk == null || !disk.full;
+        return disk == null || !(ofService ? disk.fullForServices : disk.full);
     }
 
     /** A write to this directory was refused for lack of space. */
-    void refused(ReplicaLocation home, long nowMs) {
-        disks.computeIfAbsent(home.directory(), unused -> new Watched(home)).refused(nowMs);
+    void refused(ReplicaLocation home, boolean ofService, long nowMs) {
+        disks.computeIfAbsent(home.directory(), unused -> new Watched(home)).refused(ofService, nowMs);
     }
 
     private final class Watched {
         private final ReplicaLocation home;
         private final DiskRoom room = new DiskRoom();
+        private final DiskRoom roomOfServices = new DiskRoom();
         private final AtomicBoolean measuring = new AtomicBoolean();
         private volatile boolean full;
+        private volatile boolean fullForServices;
         private boolean unreadable;
 
         Watched(ReplicaLocation home) {
             this.home = home;
         }
 
-        synchronized void refused(long nowMs) {
+        synchronized void refused(boolean ofService, long nowMs) {
+            if (ofService && roomOfServices.refused(nowMs)) {
+                fullForServices = true;
+                tellReplicas();
+            }
             if (room.refused(nowMs)) {
                 LOG.warn(
                         "the log directory {} is full: its replicas leave their ISRs where others have room;"
@@ -93,6 +100,11 @@ public final class FullDisks {
         }
 
         private synchronized void measured(long usableBytes, long totalBytes, long nowMs) {
+            // They need half of the reserve, which is a quarter of the margin.
+            if (roomOfServices.measured(4 * usableBytes, totalBytes, nowMs)) {
+                fullForServices = false;
+                tellReplicas();
+            }
             if (room.measured(usableBytes, totalBytes, nowMs)) {
                 LOG.info(
                         "the log directory {} has room again: {} bytes are free",
@@ -104,6 +116,10 @@ public final class FullDisks {
 
         private void changed(boolean isFull) {
             full = isFull;
+            tellReplicas();
+        }
+
+        private void tellReplicas() {
             for (PartitionHandle replica : replicas) {
                 if (home.directory().path().equals(replica.directory())) {
                     replica.tell(new Partition.RoomChanged());

@@ -5,6 +5,7 @@ import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.config.ServiceTopics;
 import io.ottla.storage.directory.LogDirectory;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicIdPartition;
@@ -69,7 +70,11 @@ record Replica(
     /** Whether its log directory does not count as full. */
     boolean hasRoom() {
         FullDisks disks = handle.fullDisks();
-        return disks == null || disks.hasRoom(home().directory());
+        return disks == null || disks.hasRoom(home().directory(), isOfService());
+    }
+
+    private boolean isOfService() {
+        return ServiceTopics.isOne(handle.id().topic());
     }
 
     /** Reports the directory as full if that is why the append was refused. Returns the result. */
@@ -78,7 +83,7 @@ record Replica(
         if (disks != null
                 && result instanceof AppendResult.Rejected rejected
                 && rejected.reason() == Rejection.NO_SPACE) {
-            disks.refused(home(), uptimeMs());
+            disks.refused(home(), isOfService(), uptimeMs());
         }
         return result;
     }

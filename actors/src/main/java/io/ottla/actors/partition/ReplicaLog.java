@@ -363,6 +363,7 @@ final class ReplicaLog implements MirrorLog {
 
     /** Deletes the files on a disk thread, each after its delay. */
     void discard(List<Deletion> deletions) {
-        deletions.forEach(deletion -> replica.onDiskThread(deletion.delayMs(), deletion));
+        // A full disk needs the room now. Readers keep the files that they have open.
+        deletions.forEach(deletion -> replica.onDiskThread(replica.hasRoom() ? deletion.delayMs() : 0, deletion));
     }
 }

@@ -192,7 +192,7 @@ class FailedReplicasTest {
     /** The image after the controller has decided all that it was told. */
     private MetadataImage decided(MetadataImage before) {
         ControllerDecisions controller = new ControllerDecisions(
-                new ControllerDefaults(1, 1, 10, PartitionRules.DEFAULT, new UpkeepSettings(0, false, 1_000, 60_000)),
+                new ControllerDefaults(1, 1, 10, PartitionRules.DEFAULT, new UpkeepSettings(false, 1_000, 60_000)),
                 new Random(1));
         MetadataImage after = before;
         for (Controller.Command command : told) {

@@ -84,6 +84,8 @@ public final class WarningProblems {
                         Diagnosis.CRITICAL,
                         "A disk does not answer",
                         "Check the disk or its volume. Partitions without a replica elsewhere stand still.");
+            case "full_disk" ->
+                new Wording(Diagnosis.CRITICAL, "A disk is full", "Writes go on by themselves once there is room.");
             case "offline_replica" ->
                 new Wording(
                         Diagnosis.CRITICAL,
@@ -111,6 +113,11 @@ public final class WarningProblems {
                         "Repair the network between them before you stop another node.");
             case "clock" ->
                 new Wording(Diagnosis.WARNING, "A clock is wrong", "Set it, and check the node's time service.");
+            case "placement" ->
+                new Wording(
+                        Diagnosis.WARNING,
+                        "Replicas or votes are not where they should be",
+                        "The page Balance shows what is planned.");
             case "stalled_queue" ->
                 new Wording(
                         Diagnosis.CRITICAL,

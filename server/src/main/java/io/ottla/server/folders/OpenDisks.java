@@ -43,7 +43,8 @@ public final class OpenDisks implements AutoCloseable {
         LogDirectoryOptions options = new LogDirectoryOptions(
                 OpenFiles.idlePerDirectory(found.logDirs().size()),
                 LogDirectoryOptions.DEFAULT.maxProducersPerLog(),
-                new ProducerMemory(Runtime.getRuntime().maxMemory() / 4));
+                new ProducerMemory(Runtime.getRuntime().maxMemory() / 4),
+                true);
         List<LogDirectory> opened = new ArrayList<>();
         List<Path> logDirs = found.logDirs();
         List<Path> absent = new ArrayList<>(found.absent());

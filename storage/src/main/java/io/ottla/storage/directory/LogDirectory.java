@@ -15,6 +15,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.LogDirLockedException;
@@ -327,6 +328,13 @@ public final class LogDirectory implements AutoCloseable {
                     path);
         }
         context.handles().sweepIdle();
+    }
+
+    /** Keeps the file of the {@link DiskReserve}. To be called about once a second, by one thread at a time. */
+    public void tendReserve() {
+        if (context.options().keepsReserve()) {
+            context.reserve().tend();
+        }
     }
 
     /** False if the last {@link #checkpoint} found the disk full and kept the previous checkpoints. */

@@ -50,7 +50,7 @@ public final class DiskRelief {
                 .filter(one -> one.getValue().config().copies())
                 .sorted(Comparator.comparingLong(one -> -one.getValue().active().bytes()))
                 .toList();
-        long leastBytes = Math.max(1, Math.min(MAX_LEAST_ROLL_BYTES, disk.totalBytes() / LEAST_ROLLS_IN_DISK));
+        long leastBytes = leastRollBytes(disk, largestFirst.size());
         for (Map.Entry<K, LocalLog> one : largestFirst) {
             LocalLog log = one.getValue();
             surplus -= log.sealed().stream()
@@ -72,6 +72,13 @@ public final class DiskRelief {
             orders.put(one.getKey(), new Order(trim == null ? 0 : trim.trimBelow(), active.baseOffset()));
         }
         return orders;
+    }
+
+    /** Small segments make many small objects, but together they must never take the room that is left. */
+    private static long leastRollBytes(Disk disk, int replicas) {
+        long ofFreeSpace = (disk.totalBytes() - disk.usedBytes()) / ACTIVE_PART / Math.max(1, replicas);
+        return Math.max(
+                1, Math.min(Math.min(MAX_LEAST_ROLL_BYTES, disk.totalBytes() / LEAST_ROLLS_IN_DISK), ofFreeSpace));
     }
 
     /** The segments of one replica stay in their order, whatever their times are. */

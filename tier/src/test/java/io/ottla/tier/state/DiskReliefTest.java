@@ -43,6 +43,17 @@ class DiskReliefTest {
     }
 
     @Test
+    void manySmallActiveSegmentsAreRolledBeforeTheyTakeTheRoomThatIsLeft() {
+        Map<Integer, LocalLog> replicas = new TreeMap<>();
+        for (int number = 0; number < 320; number++) {
+            replicas.put(number, new LocalLog(Replicas.segments(1), keeping(-1, -1), 0, 10));
+        }
+
+        assertThat(DiskRelief.orders(replicas, new DiskRelief.Disk(32_000, 100_000), 75))
+                .hasSize(133);
+    }
+
+    @Test
     void activeSegmentsAreRolledLongBeforeTheyFillTheDisk() {
         Map<String, LocalLog> onlyActive = Map.of("a", new LocalLog(Replicas.segments(1), keeping(-1, -1), 0, 10));
 

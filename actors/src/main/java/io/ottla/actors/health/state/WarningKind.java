@@ -12,6 +12,8 @@ public enum WarningKind {
     LOG_DIRECTORY,
     /** A read or write in a log directory has not returned for some seconds. */
     STALLED_DIRECTORY,
+    /** A log directory has no room for records. */
+    FULL_DISK,
     /** A replica cannot use its log. */
     OFFLINE_REPLICA,
     /** A replica's log has a hole. */
@@ -26,6 +28,8 @@ public enum WarningKind {
     BROKEN_LINK,
     /** This node's clock is far from that of most nodes. */
     CLOCK,
+    /** Replicas or votes are not where they should be, and stay so until an operator acts. */
+    PLACEMENT,
     /** A share group cannot store its state, read its records or write its dead letters. */
     STALLED_QUEUE,
     /** A streams group with members gets no tasks, because its topics are missing or do not fit. */

@@ -1,14 +1,13 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.actors.time.Backoff;
+import io.ottla.storage.disk.DiskReserve;
 
 /**
  * Decides whether one log directory counts as full. It does from a refused write until it has a margin of free space and has refused none for a
  * while. That time doubles when it fills again soon: under a quota, or without free inodes, the file system reports space that it does not give.
  */
 public final class DiskRoom {
-    private static final long LARGEST_MARGIN_BYTES = 256L << 20;
-    private static final int MARGIN_PERCENT = 5;
     private static final Backoff HOLD = new Backoff(2_000, 60_000);
     private static final long FORGIVEN_AFTER_MS = 600_000;
 
@@ -18,7 +17,7 @@ public final class DiskRoom {
 
     /** The free space that a full disk of this size needs. */
     public static long marginBytes(long totalBytes) {
-        return Math.min(LARGEST_MARGIN_BYTES, totalBytes / 100 * MARGIN_PERCENT);
+        return 2 * DiskReserve.bytesOf(totalBytes);
     }
 
     /** A write was refused for lack of space. Returns whether the directory had room until then. */
