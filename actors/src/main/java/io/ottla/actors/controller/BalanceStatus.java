@@ -1,6 +1,7 @@
 package io.ottla.actors.controller;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param secondsRemaining how long the throttle makes them take
  * @param unmet the goals that the plan does not reach
  * @param moves the running moves and the first planned ones, at most {@link #MAX_MOVES}
+ * @param decommissions empty from a controller of an older version
  */
 public record BalanceStatus(
         String mode,
@@ -27,9 +29,34 @@ public record BalanceStatus(
         int pinnedPartitions,
         List<Unmet> unmet,
         List<BrokerShare> brokers,
-        List<Move> moves) {
+        List<Move> moves,
+        List<Decommission> decommissions) {
     /** So many moves fit one message, also with the longest topic names. */
     public static final int MAX_MOVES = 200;
+
+    public BalanceStatus {
+        decommissions = Objects.requireNonNullElse(decommissions, List.of());
+    }
+
+    /**
+     * How the decommission of a broker stands.
+     *
+     * @param state {@code moving}, {@code stuck} or {@code empty}
+     * @param replicas how many the broker still has
+     * @param bytes what is left to copy of them
+     * @param votes whether it is still a voter
+     * @param message what holds it up, and what an operator can do; empty if there is nothing to do
+     */
+    public record Decommission(int broker, String state, int replicas, long bytes, boolean votes, String message) {
+        /** Replicas or the vote are on their way. */
+        public static final String MOVING = "moving";
+
+        /** Nothing more can move until the cluster changes. */
+        public static final String STUCK = "stuck";
+
+        /** The broker has no replica and no vote. */
+        public static final String EMPTY = "empty";
+    }
 
     /** Why moves wait; {@code reason} is the label of the metric. */
     public record Pause(String reason, String message) {}

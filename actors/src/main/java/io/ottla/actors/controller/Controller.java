@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -490,17 +489,15 @@ public final class Controller {
     public record Changed(Errors error, String message, long sequenceNr) implements ControlMessage {}
 
     /**
-     * Time passes: what the controller does by itself (healing, draining, balancing of leaders) is looked at again. Sent by
+     * Time passes: what the controller does by itself (elections that have waited, balancing of leaders) is looked at again. Sent by
      * its runtime about once a second; nobody is answered.
      *
      * @param nowMs a clock that never goes back, in milliseconds
      * @param reads the highest level of {@code ottla.version} that each living process reads, by its incarnation
-     * @param answering the brokers whose processes answer, fenced or not
      */
-    public record Tend(long nowMs, Map<UUID, Integer> reads, Set<Integer> answering) implements Command {
+    public record Tend(long nowMs, Map<UUID, Integer> reads) implements Command {
         public Tend {
             reads = Map.copyOf(reads);
-            answering = Set.copyOf(answering);
         }
     }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public final class QuorumJournal implements Extension {
     private final CompletableFuture<Done> opened = new CompletableFuture<>();
     private volatile @Nullable KnownVoters known;
     private volatile long majorityAnsweredMs;
+    private volatile IntSupplier mostVoters = () -> 1;
     private volatile List<Integer> stuckVoters = List.of();
     /** The session to write in. */
     private volatile @Nullable Session current;
@@ -201,7 +203,13 @@ public final class QuorumJournal implements Extension {
 
     /** Tells how the voters are kept (rule Q6); asked anew at each look, on the writer's thread. */
     public void keepVotersBy(Supplier<VoterRules> rules) {
+        mostVoters = () -> rules.get().most();
         writer.tell(new WriterActor.KeepBy(rules));
+    }
+
+    /** The most voters that the rules allow. */
+    public int mostVoters() {
+        return mostVoters.getAsInt();
     }
 
     /** Tells all nodes that shall not vote; any other may, also one that was named before. Holds for the session of this node. */

@@ -75,9 +75,11 @@ final class VoterCare {
             return;
         }
         avoidUntilMs.values().removeIf(until -> until <= nowMs);
+        List<Integer> stuck = replication.stuckVoters(nowMs);
         List<VoterPlan.Standing> standings = candidates.stream()
                 .map(candidate -> new VoterPlan.Standing(
-                        candidate, nowMs - goneSinceMs.getOrDefault(candidate.directoryId(), nowMs)))
+                        stuck.contains(candidate.nodeId()) ? candidate.asSilent() : candidate,
+                        nowMs - goneSinceMs.getOrDefault(candidate.directoryId(), nowMs)))
                 .toList();
         VoterRules now = rules.get();
         Optional<VoterPlan.Step> step = new VoterPlan(now.most(), now.replaceAfterMs(), here)

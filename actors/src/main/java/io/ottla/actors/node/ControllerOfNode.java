@@ -7,15 +7,18 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.SingletonActor;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.singleton.ControllerGuardian;
 import io.ottla.actors.controller.singleton.ControllerHost;
+import io.ottla.actors.controller.singleton.PlacementWarnings;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.MetadataRoom;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
+import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.node.vitals.VitalActor;
@@ -37,6 +40,7 @@ final class ControllerOfNode {
             Membership membership,
             Consumer<NewerJournalException> endNode) {
         BrokerSettings started = settings.get();
+        Warnings.of(system).add(new PlacementWarnings(BalanceBoard.of(system)));
         ControllerHost host = new ControllerHost(
                 nodeId,
                 membership.gate(),
@@ -60,7 +64,6 @@ final class ControllerOfNode {
                 new PartitionRules(
                         settings.getInt("min.insync.replicas"), settings.getBoolean("unclean.leader.election.enable")),
                 new UpkeepSettings(
-                        settings.getLong("ottla.self.heal.after.ms"),
                         settings.getBoolean("auto.leader.rebalance.enable"),
                         TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),
                         settings.getLong(UpkeepSettings.ELECTION_WAIT)),

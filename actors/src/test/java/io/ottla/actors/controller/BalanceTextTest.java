@@ -31,7 +31,8 @@ class BalanceTextTest {
                 List.of(),
                 Collections.nCopies(
                         200, new BalanceStatus.BrokerShare(1, "eu-west-1a", 6_000, 6_000, 2_000, 2_000, 50)),
-                Collections.nCopies(BalanceStatus.MAX_MOVES, move));
+                Collections.nCopies(BalanceStatus.MAX_MOVES, move),
+                List.of());
 
         Map<String, String> entries = new HashMap<>(BalanceText.entries(status));
 

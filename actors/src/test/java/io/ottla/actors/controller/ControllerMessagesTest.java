@@ -158,7 +158,8 @@ class ControllerMessagesTest {
                                 List.of(new BalanceStatus.Unmet("disk", "why")),
                                 List.of(new BalanceStatus.BrokerShare(1, null, 2, 3, 4, 5, 6)),
                                 List.of(new BalanceStatus.Move(
-                                        "orders", 0, "replica", "racks", "1", "2", 7, true, "why"))))),
+                                        "orders", 0, "replica", "racks", "1", "2", 7, true, "why")),
+                                List.of(new BalanceStatus.Decommission(3, "stuck", 4, 5, true, "why"))))),
                 new BrokerLink.LoadPiece(
                         1,
                         0,

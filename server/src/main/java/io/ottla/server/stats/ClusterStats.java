@@ -1,6 +1,6 @@
 package io.ottla.server.stats;
 
-import io.ottla.actors.controller.state.upkeep.HealingPause;
+import io.ottla.actors.controller.state.balance.HealingPause;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;

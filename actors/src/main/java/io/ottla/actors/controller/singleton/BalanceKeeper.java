@@ -21,6 +21,7 @@ import io.ottla.actors.controller.Controller.DescribeBalance;
 import io.ottla.actors.controller.state.BalanceDecisions;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Balancer;
+import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.controller.state.balance.Move;
 import io.ottla.actors.controller.state.balance.ReportCollector;
 import io.ottla.actors.controller.state.balance.Round;
@@ -38,7 +39,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +74,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
 
     private final List<DescribeBalance> laterAskers = new ArrayList<>();
     private MetadataImage image = MetadataImage.EMPTY;
+    private BalanceSettings settings;
     private Map<UUID, Integer> reads = Map.of();
     private KnownDisks disks = KnownDisks.NONE;
     private Map<Integer, Allowance> allowances = Map.of();
@@ -96,6 +100,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
         pieces = context.messageAdapter(LoadPiece.class, Reported::new);
         board = BalanceBoard.of(context.getSystem());
         restUntilMs = Uptime.ms();
+        settings = BalanceSettings.of(host.settings(), image);
     }
 
     /** The balancer of the controller with this epoch. */
@@ -109,6 +114,9 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
 
     /** This is the metadata now, and the levels that the processes read. */
     record Advanced(MetadataImage image, Map<UUID, Integer> reads) implements Command {}
+
+    /** A second has passed, in which the processes of these brokers answered. */
+    record Observed(Set<Integer> answering, KnownVotes votes) implements Command {}
 
     /** Somebody wants to see the plan. */
     record Describe(DescribeBalance request) implements Command {}
@@ -126,6 +134,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Advanced.class, this::onAdvanced)
+                .onMessage(Observed.class, this::onObserved)
                 .onMessage(Describe.class, this::onDescribe)
                 .onMessage(Reported.class, this::onReported)
                 .onMessage(Began.class, this::onBegan)
@@ -141,7 +150,16 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
         image = advanced.image();
         reads = advanced.reads();
         balancer.follow(image, Uptime.ms());
+        if (changed) {
+            settings = BalanceSettings.of(host.settings(), image);
+        }
         return changed ? roundSoon() : this;
+    }
+
+    private Behavior<Command> onObserved(Observed observed) {
+        boolean repairs =
+                balancer.observe(image, observed.answering(), observed.votes(), settings.healAfterMs(), Uptime.ms());
+        return repairs ? roundSoon() : this;
     }
 
     private Behavior<Command> onDescribe(Describe describe) {
@@ -183,8 +201,19 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
 
     /** Below level 3, only a process that says so can read the balancer's messages. */
     private boolean reports(BrokerImage broker) {
-        int level = Math.max(Feature.OTTLA_VERSION.level(image), reads.getOrDefault(broker.incarnation(), 0));
-        return level >= Mover.LEVEL && !broker.fenced() && !broker.control().equals(NodeAddress.UNKNOWN);
+        return level(broker) >= Mover.LEVEL
+                && !broker.fenced()
+                && !broker.control().equals(NodeAddress.UNKNOWN);
+    }
+
+    /** A process that has not answered this controller yet may still turn out to report. */
+    private boolean isOlder(BrokerImage broker) {
+        return broker.control().equals(NodeAddress.UNKNOWN)
+                || (level(broker) < Mover.LEVEL && reads.containsKey(broker.incarnation()));
+    }
+
+    private int level(BrokerImage broker) {
+        return Math.max(Feature.OTTLA_VERSION.level(image), reads.getOrDefault(broker.incarnation(), 0));
     }
 
     private void tell(BrokerImage broker, BrokerLink.FromBalancer message) {
@@ -224,13 +253,17 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
     /** Returns whether the next round should follow soon. */
     private boolean plan(ReportCollector collected, long nowMs) {
         MetadataImage basis = collected.image();
-        BalanceSettings settings = BalanceSettings.of(host.settings(), basis);
-        KnownDisks reported = disks.with(collected.reports(), basis.brokers().keySet(), settings.highPercent());
+        BalanceSettings ofBasis = BalanceSettings.of(host.settings(), basis);
+        KnownDisks reported = disks.with(collected.reports(), basis.brokers().keySet(), ofBasis.highPercent());
         if (!reported.equals(disks)) {
             disks = reported;
             guardian.tell(reported);
         }
-        Round round = balancer.round(basis, collected.reports(), settings, nowMs);
+        Set<Integer> older = basis.brokers().values().stream()
+                .filter(this::isOlder)
+                .map(BrokerImage::id)
+                .collect(Collectors.toSet());
+        Round round = balancer.round(basis, collected.reports(), older, ofBasis, nowMs);
         round.directories()
                 .forEach((id, replicas) -> basis.liveBroker(id)
                         .ifPresent(broker -> tell(broker, new PlaceReplicas(epoch, broker.incarnation(), replicas))));
@@ -250,8 +283,8 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
         Logger log = getContext().getLog();
         round.log().forEach(log::warn);
         BalanceStatus status = round.status();
-        boolean starts =
-                !round.orders().start().isEmpty() || !round.directories().isEmpty();
+        boolean starts = !round.orders().start().isEmpty()
+                || (!round.directories().isEmpty() && round.orders().repairs().isEmpty());
         if (!moving && starts) {
             log.info("balancing begins: {} moves, {} bytes", status.plannedMoves(), status.bytesRemaining());
             moving = true;

@@ -15,12 +15,14 @@ import io.ottla.actors.controller.DamagedLog;
 import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.controller.state.KnownDamage;
 import io.ottla.actors.controller.state.KnownStalls;
+import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.controller.state.liveness.ClockBook;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.QuorumJournal;
+import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.journal.state.VoterCandidate;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
@@ -200,7 +202,10 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new KnownStalls(now, timing.stallMs(), stalls, older()));
             guardian.tell(new KnownDamage(damage));
-            guardian.tell(new Controller.Tend(now, reads, book.answering(now)));
+            guardian.tell(new Controller.Tend(now, reads));
+            KnownVotes votes = votes();
+            guardian.tell(votes);
+            balancer.tell(new BalanceKeeper.Observed(book.answering(now), votes));
             if (!image.security().tokens().isEmpty()) {
                 long ownMs = System.currentTimeMillis();
                 long agreedMs = clocks.timeMs(image.nodes().size(), now).orElse(ownMs);
@@ -208,6 +213,14 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             }
         }
         return this;
+    }
+
+    private KnownVotes votes() {
+        List<Integer> ids = journal.knownVoters().stream()
+                .flatMap(known -> known.voters().stream())
+                .map(VoterAt::nodeId)
+                .toList();
+        return new KnownVotes(ids, journal.stuckVoters(), journal.mostVoters());
     }
 
     private Set<UUID> older() {

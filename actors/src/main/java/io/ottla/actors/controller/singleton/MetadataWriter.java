@@ -30,7 +30,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
@@ -52,7 +51,6 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     private @Nullable RecentEvents replayed;
 
     private boolean recovering = true;
-    private Optional<String> healingPause = Optional.empty();
     private Map<Integer, String> stalled = Map.of();
 
     private MetadataWriter(ActorContext<Command> context, Term term, ControllerDecisions decisions) {
@@ -182,7 +180,6 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
 
     private Effect<MetadataEvent, MetadataImage> onDecide(MetadataImage image, Decide decide) {
         DecidedBatch batch = DecidedBatch.of(image, decide.commands(), decisions::decide, this::logMistake);
-        tellOfHealing();
         tellOfStalls();
         List<MetadataEvent> events = batch.events();
         Answers answers = new Answers(decide.commands(), batch.verdicts());
@@ -193,16 +190,6 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
             publish(after, events);
             answer(after, answers);
         });
-    }
-
-    private void tellOfHealing() {
-        Optional<String> now = decisions.whyHealingIsPaused();
-        if (!now.equals(healingPause)) {
-            healingPause = now;
-            now.ifPresentOrElse(
-                    why -> context.getLog().warn("replacing replicas is paused: {}", why),
-                    () -> context.getLog().info("replacing replicas has resumed"));
-        }
     }
 
     private void tellOfStalls() {

@@ -5,6 +5,7 @@ import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.Cancels;
 import io.ottla.actors.controller.state.balance.Move;
+import io.ottla.actors.controller.state.balance.Repair;
 import io.ottla.actors.controller.state.balance.ReplicaKey;
 import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.Moves;
@@ -49,16 +50,41 @@ public final class BalanceDecisions {
     EventsAndReply rebalance(MetadataImage image, Rebalance command) {
         BalanceOrders orders = command.orders();
         MetadataImage basis = orders.basis();
-        if (basis.controllerEpoch() != image.controllerEpoch()
-                || basis.sequenceNr() <= lastStartAt
-                || Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+        if (basis.controllerEpoch() != image.controllerEpoch() || basis.sequenceNr() <= lastStartAt) {
             return new EventsAndReply(List.of(), unused -> {});
         }
+        List<MetadataEvent> events = new ArrayList<>(isAsPlanned(image, basis) ? repairs(image, orders) : List.of());
+        if (!events.isEmpty()) {
+            lastStartAt = image.sequenceNr();
+        }
+        if (Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+            return new EventsAndReply(events, unused -> {});
+        }
+        EventsAndReply balanced = balance(MetadataReplay.replay(image, events), command, image.sequenceNr());
+        events.addAll(balanced.events());
+        return new EventsAndReply(events, balanced.reply());
+    }
+
+    private List<MetadataEvent> repairs(MetadataImage image, BalanceOrders orders) {
+        List<PartitionChange> changes = new ArrayList<>();
+        for (Repair repair : orders.repairs()) {
+            find(image, repair.topicId(), repair.partition())
+                    .filter(now -> now.partitionEpoch() == repair.partitionEpoch())
+                    .flatMap(now -> Moves.begin(draft(image, repair.topicId(), now), now, repair.target())
+                            .movedBy(repair.mover())
+                            .change())
+                    .ifPresent(changes::add);
+        }
+        return PartitionSweep.event(changes);
+    }
+
+    private EventsAndReply balance(MetadataImage image, Rebalance command, long committedNr) {
+        BalanceOrders orders = command.orders();
         List<PartitionChange> changes = new ArrayList<>();
         orders.cancel().forEach(key -> cancel(image, key).ifPresent(changes::add));
         List<Move> begun = new ArrayList<>();
         List<MetadataEvent> ofRun = new ArrayList<>();
-        if (isAsPlanned(image, basis)) {
+        if (isAsPlanned(image, orders.basis())) {
             for (Move move : orders.start()) {
                 begin(image, orders, move).ifPresent(change -> {
                     changes.add(change);
@@ -68,7 +94,7 @@ public final class BalanceDecisions {
             ofRun.addAll(orders.run().storedIn(image));
         }
         if (!begun.isEmpty()) {
-            lastStartAt = image.sequenceNr();
+            lastStartAt = committedNr;
         }
         List<MetadataEvent> events = new ArrayList<>(PartitionSweep.event(changes));
         events.addAll(ofRun);

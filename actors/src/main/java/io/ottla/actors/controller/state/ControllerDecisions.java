@@ -4,6 +4,7 @@ import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.controller.state.partition.StallBook;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -59,6 +59,8 @@ public final class ControllerDecisions {
     /** What the living processes read, as of the last look at them. */
     private Map<UUID, Integer> reads = Map.of();
 
+    private KnownVotes votes = KnownVotes.NONE;
+
     /** Rules with these defaults and this source of chance; a new cluster is begun by one node. */
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random) {
         this(defaults, random, 1);
@@ -84,7 +86,7 @@ public final class ControllerDecisions {
         isrs = new IsrDecisions(rules);
         elections = new ElectionDecisions(rules);
         reassignments = new ReassignmentDecisions(rules, loads);
-        upkeep = new Upkeep(defaults.upkeep(), rules, loads);
+        upkeep = new Upkeep(defaults.upkeep(), rules);
         balance = new BalanceDecisions(rules);
         balanceRequests = new BalanceRequests(rules, loads);
         listDecisions();
@@ -93,11 +95,6 @@ public final class ControllerDecisions {
     /** What the first controller of a new cluster writes. */
     public List<MetadataEvent> begin() {
         return ClusterLevel.begin(firstNodes);
-    }
-
-    /** Why lost copies are not made anew, as of the last {@link Controller.Tend}; nothing while they are, or would be. */
-    public Optional<String> whyHealingIsPaused() {
-        return upkeep.whyHealingIsPaused();
     }
 
     /** The brokers that give their leaderships away, each with the reason, as of the last {@link KnownStalls}. */
@@ -140,6 +137,7 @@ public final class ControllerDecisions {
         withoutReply(KnownDamage.class, damages::decide);
         withoutReply(KnownStalls.class, stalls::decide);
         withoutReply(KnownDisks.class, this::knowDisks);
+        withoutReply(KnownVotes.class, this::knowVotes);
     }
 
     private <C extends Controller.Command> void on(
@@ -253,6 +251,11 @@ public final class ControllerDecisions {
         return List.of();
     }
 
+    private List<MetadataEvent> knowVotes(MetadataImage unused, KnownVotes known) {
+        votes = known;
+        return List.of();
+    }
+
     private EventsAndReply register(MetadataImage image, Controller.RegisterBroker broker) {
         reportedLogs.reads(broker.incarnation(), broker.level());
         List<MetadataEvent> events = new ArrayList<>(firstLevel.asked(image, broker));
@@ -268,7 +271,7 @@ public final class ControllerDecisions {
 
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));
         events.addAll(logs.tend(MetadataReplay.replay(image, events), tend));
-        events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.answering(), tend.nowMs()));
+        events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
         events.addAll(moveThrottle.lift(image, tend.nowMs()));
         return events;
@@ -285,7 +288,7 @@ public final class ControllerDecisions {
         }
         return resource.type() == ConfigResource.Type.TOPIC && Links.isPath(resource.name())
                 ? LinkDecisions.alter(image, change, topics)
-                : configs.alter(image, change);
+                : DecommissionDecisions.guarded(image, votes, change, configs.alter(image, change));
     }
 
     private static EventsAndReply allocate(MetadataImage image, Controller.AllocateProducerIds allocate) {

@@ -1,12 +1,18 @@
 package io.ottla.actors.health.state;
 
 import io.ottla.actors.journal.state.VoterPlan;
+import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.RestartSafety;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Compares the voters of the metadata journal with what the registered brokers call for (safety rule Q6).
@@ -39,7 +45,29 @@ public record VoterCount(MetadataImage image, List<Integer> voters, List<Integer
                         "node " + voter,
                         "this voter runs, but does not store the journal's entries; its log says why",
                         0)));
+        betterSpread().ifPresent(findings::add);
         return findings;
+    }
+
+    /** Safety rule Q9. The controller moves a vote within seconds, unless it is of an older version or a voter is down. */
+    private Optional<Finding> betterSpread() {
+        Map<String, Long> votes = voters.stream()
+                .flatMap(voter -> image.node(voter).flatMap(BrokerImage::rack).stream())
+                .collect(Collectors.groupingBy(rack -> rack, TreeMap::new, Collectors.counting()));
+        long most = votes.values().stream().reduce(0L, Math::max);
+        Set<Integer> drained = DrainedBrokers.of(image);
+        return image.brokers().values().stream()
+                .filter(broker -> !broker.fenced() && !voters.contains(broker.id()) && !drained.contains(broker.id()))
+                .filter(broker -> broker.rack()
+                        .filter(rack -> votes.getOrDefault(rack, 0L) + 1 < most)
+                        .isPresent())
+                .min(Comparator.comparingInt(BrokerImage::id))
+                .map(better -> Finding.of(
+                        WarningKind.PLACEMENT,
+                        "voters " + voters,
+                        "the racks have the votes " + votes + ", so node " + better.id()
+                                + " should get one; that needs all voters running, and a controller of 0.3.0 or later",
+                        0));
     }
 
     /**

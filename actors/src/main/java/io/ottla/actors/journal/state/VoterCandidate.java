@@ -1,6 +1,7 @@
 package io.ottla.actors.journal.state;
 
 import io.ottla.actors.remote.NodeAddress;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -9,9 +10,20 @@ import java.util.UUID;
  * @param nodeId the broker's number
  * @param directoryId the id of its quorum folder
  * @param address where its actor system is reached
+ * @param rack empty if it tells none
  * @param live whether it is heard of now; how long it has been gone is counted from the call that first said so
  */
-public record VoterCandidate(int nodeId, UUID directoryId, NodeAddress address, boolean live) {
+public record VoterCandidate(int nodeId, UUID directoryId, NodeAddress address, Optional<String> rack, boolean live) {
+    /** One without a rack. */
+    public VoterCandidate(int nodeId, UUID directoryId, NodeAddress address, boolean live) {
+        this(nodeId, directoryId, address, Optional.empty(), live);
+    }
+
+    /** The same broker, whose vote cannot be counted on. */
+    public VoterCandidate asSilent() {
+        return new VoterCandidate(nodeId, directoryId, address, rack, false);
+    }
+
     /** The candidate as a voter. */
     VoterAt asVoter() {
         return new VoterAt(nodeId, directoryId, address);

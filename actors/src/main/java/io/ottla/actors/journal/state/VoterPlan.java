@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
- * Chooses the voters (safety rule Q6): one with up to two registered brokers, three with more, and five with five or
- * more if configured. It changes one voter at a time and adds before it removes.
+ * Chooses the voters (safety rules Q6, Q9): one with up to two registered brokers, three with more, and five with five or
+ * more if configured. It spreads them over the racks, changes one at a time, adds before it removes, and removes none that the majority needs.
  *
  * @param mostVoters at most so many: 3 or 5
  * @param replaceAfterMs a voter is replaced when it has been gone for so long; 0 for never
@@ -56,16 +57,49 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
         List<VoterAt> leaving = voters.stream()
                 .filter(voter -> decommissioned.contains(voter.nodeId()) || isLeaving(voter, brokers))
                 .toList();
-        Optional<VoterAt> spare = spare(voters, leaving, brokers, avoid);
+        VoterRacks racks = new VoterRacks(
+                voters.stream().filter(voter -> !leaving.contains(voter)).toList(), brokers);
+        Optional<VoterCandidate> spare = spare(voters, leaving, brokers, racks, avoid);
         boolean tooFew = voters.size() - leaving.size() < target;
         if (tooFew && voters.size() <= target && spare.isPresent()) {
-            return spare.map(Learn::new);
+            return spare.map(candidate -> new Learn(candidate.asVoter()));
         }
-        if (voters.size() > 1) {
-            return surplus(voters, leaving, brokers, decommissioned, target)
-                    .map(gone -> new Change(without(voters, gone)));
+        Optional<Step> fewer = surplus(voters, leaving, registered, decommissioned, racks, target)
+                .map(gone -> without(voters, gone))
+                .filter(rest -> hasLiveMajority(rest, registered))
+                .findFirst()
+                .map(Change::new);
+        // A voter that restarts keeps its vote, so none may be away when one is added that another makes way for.
+        boolean whole = leaving.isEmpty() && voters.size() % 2 == 1 && live(voters, registered) == voters.size();
+        return fewer.or(() -> spare.filter(candidate -> whole && racks.isImprovedBy(candidate))
+                .map(candidate -> new Learn(candidate.asVoter())));
+    }
+
+    /** The voters after all steps, if no broker comes or goes meanwhile. */
+    public List<VoterAt> outcome(List<VoterAt> voters, List<Standing> registered, Set<Integer> decommissioned) {
+        List<VoterAt> now = voters;
+        for (Optional<Step> step = next(now, registered, decommissioned, Set.of());
+                step.isPresent();
+                step = next(now, registered, decommissioned, Set.of())) {
+            now = step.get() instanceof Learn learn
+                    ? Stream.concat(now.stream(), Stream.of(learn.learner())).toList()
+                    : ((Change) step.get()).voters();
         }
-        return Optional.empty();
+        return now;
+    }
+
+    private static boolean hasLiveMajority(List<VoterAt> voters, List<Standing> registered) {
+        return live(voters, registered) > voters.size() / 2;
+    }
+
+    private static long live(List<VoterAt> voters, List<Standing> registered) {
+        return voters.stream().filter(voter -> isLive(voter, registered)).count();
+    }
+
+    private static boolean isLive(VoterAt voter, List<Standing> registered) {
+        return find(voter, registered)
+                .filter(standing -> standing.candidate().live())
+                .isPresent();
     }
 
     /** How many voters so many brokers call for. */
@@ -100,11 +134,12 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
         return replaceAfterMs > 0 && standing.goneMs() >= replaceAfterMs;
     }
 
-    /** The node of a lost folder comes first, then the lowest number. */
-    private static Optional<VoterAt> spare(
-            List<VoterAt> voters, List<VoterAt> leaving, List<Standing> brokers, Set<UUID> avoid) {
+    /** The node of a lost folder comes first, then the rack with the fewest votes, then the lowest number. */
+    private static Optional<VoterCandidate> spare(
+            List<VoterAt> voters, List<VoterAt> leaving, List<Standing> brokers, VoterRacks racks, Set<UUID> avoid) {
         Comparator<VoterCandidate> order = Comparator.comparing((VoterCandidate candidate) ->
                         leaving.stream().noneMatch(voter -> voter.nodeId() == candidate.nodeId()))
+                .thenComparing(racks::crowdingAt)
                 .thenComparing(VoterCandidate::nodeId);
         return brokers.stream()
                 .map(Standing::candidate)
@@ -112,33 +147,34 @@ public record VoterPlan(int mostVoters, long replaceAfterMs, UUID here) {
                 .filter(candidate -> !avoid.contains(candidate.directoryId()))
                 .filter(candidate ->
                         voters.stream().noneMatch(voter -> voter.directoryId().equals(candidate.directoryId())))
-                .min(order)
-                .map(VoterCandidate::asVoter);
+                .min(order);
     }
 
     /**
-     * Who goes: one that leaves, if it was replaced or cannot be; else one too many of an even number, which is no safer than
-     * one less.
+     * Who may go, the best choice first: one that leaves, if it was replaced or cannot be; else one too many of an even number, which is no
+     * safer than one less.
      */
-    private Optional<VoterAt> surplus(
+    private Stream<VoterAt> surplus(
             List<VoterAt> voters,
             List<VoterAt> leaving,
-            List<Standing> brokers,
+            List<Standing> registered,
             Set<Integer> decommissioned,
+            VoterRacks racks,
             int target) {
         boolean tooMany = voters.size() > target;
-        Optional<VoterAt> first = leaving.stream()
+        Comparator<VoterAt> deadFirst = Comparator.comparing(voter -> isLive(voter, registered));
+        List<VoterAt> due = leaving.stream()
                 .filter(voter -> tooMany || decommissioned.contains(voter.nodeId()))
-                .findFirst();
-        if (first.isPresent() || !tooMany || voters.size() % 2 == 1) {
-            return first;
+                .sorted(deadFirst)
+                .toList();
+        if (!due.isEmpty() || !tooMany || voters.size() % 2 == 1) {
+            return due.stream();
         }
         return voters.stream()
                 .filter(voter -> !voter.directoryId().equals(here))
-                .max(Comparator.comparing((VoterAt voter) -> find(voter, brokers)
-                                .filter(standing -> !standing.candidate().live())
-                                .isPresent())
-                        .thenComparing(VoterAt::nodeId));
+                .sorted(deadFirst
+                        .thenComparing(racks::votesBeside, Comparator.reverseOrder())
+                        .thenComparing(VoterAt::nodeId, Comparator.reverseOrder()));
     }
 
     private static Optional<Standing> find(VoterAt voter, List<Standing> brokers) {

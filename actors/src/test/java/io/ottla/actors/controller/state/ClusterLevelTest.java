@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -58,10 +57,10 @@ class ClusterLevelTest {
         cluster.registerAndAskToServe(1, 3);
         cluster.registerAndAskToServe(2, 3);
 
-        cluster.decide(new Controller.Tend(0, Map.of(), Set.of()));
-        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS - 1, Map.of(), Set.of()));
+        cluster.decide(new Controller.Tend(0, Map.of()));
+        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS - 1, Map.of()));
         assertThat(ClusterLevel.undecided(cluster.image)).isTrue();
-        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS, Map.of(), Set.of()));
+        cluster.decide(new Controller.Tend(FirstLevel.PATIENCE_MS, Map.of()));
 
         assertThat(level(cluster.image)).isEqualTo(3);
     }
@@ -71,7 +70,7 @@ class ClusterLevelTest {
         NewCluster cluster = new NewCluster();
         cluster.image = MetadataReplay.replay(three, ClusterLevel.begin(3));
 
-        cluster.decide(new Controller.Tend(0, reads(three, 2), Set.of()));
+        cluster.decide(new Controller.Tend(0, reads(three, 2)));
 
         assertThat(level(cluster.image)).isEqualTo(2);
     }

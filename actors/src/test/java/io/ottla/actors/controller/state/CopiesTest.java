@@ -7,10 +7,6 @@ import io.ottla.actors.controller.Controller.PartitionResult;
 import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
-import io.ottla.actors.controller.state.placement.KnownDisks;
-import io.ottla.actors.controller.state.upkeep.SelfHealing;
-import io.ottla.actors.controller.state.upkeep.Upkeep;
-import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -92,10 +88,9 @@ class CopiesTest {
                 Clusters.atLevel(Clusters.of(5), 2), "orders", 2, Collections.nCopies(partitions, List.of(1, 2)));
         MetadataImage three = Clusters.inSync(applied(two, 0, Optional.of(List.of(1, 2, 3))), "orders", 1, 2, 3);
         MetadataImage lost = Clusters.fenced(three, 3);
-        MetadataImage healing = MetadataReplay.replay(
-                lost,
-                new SelfHealing(PartitionRules.DEFAULT)
-                        .plan(lost, new SelfHealing.Brokers(Set.of(3), Set.of()), KnownDisks.NONE));
+        Healer healer = new Healer(1);
+        healer.tend(lost, Set.of(), 0);
+        MetadataImage healing = MetadataReplay.replay(lost, healer.tend(lost, Set.of(), 1));
         MetadataImage healed = Clusters.inSync(healing, "orders", 1, 2, 4);
         assertThat(Clusters.partition(healed, "orders", 0).replicas()).containsExactly(1, 2, 3, 4);
 
@@ -136,7 +131,6 @@ class CopiesTest {
 
     /** What the controller would do by itself. */
     private static List<MetadataEvent> upkeep(MetadataImage image) {
-        return new Upkeep(new UpkeepSettings(10_000, false, 1_000, 60_000), PartitionRules.DEFAULT, new BrokerLoads())
-                .tend(image, Set.of(), 0);
+        return new Healer(10_000).tend(image, Set.of(), 0);
     }
 }

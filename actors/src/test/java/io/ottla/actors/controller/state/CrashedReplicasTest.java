@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -147,7 +146,7 @@ class CrashedReplicasTest {
         restart(1, 2, 3);
         decisions = controller(false);
 
-        decide(new Controller.Tend(nowMs, Map.of(incarnation(1), 3), Set.of(1, 2, 3)));
+        decide(new Controller.Tend(nowMs, Map.of(incarnation(1), 3)));
 
         assertThat(leader()).isEqualTo(3);
     }
@@ -191,7 +190,7 @@ class CrashedReplicasTest {
     private static ControllerDecisions controller(boolean unclean) {
         return new ControllerDecisions(
                 new ControllerDefaults(
-                        1, 3, 10, new PartitionRules(2, unclean), new UpkeepSettings(0, false, 1, MINUTE_MS)),
+                        1, 3, 10, new PartitionRules(2, unclean), new UpkeepSettings(false, 1, MINUTE_MS)),
                 new Random(1));
     }
 
@@ -229,9 +228,9 @@ class CrashedReplicasTest {
     }
 
     private void pass(long ms) {
-        decide(new Controller.Tend(nowMs, Map.of(), Set.of()));
+        decide(new Controller.Tend(nowMs, Map.of()));
         nowMs += ms;
-        decide(new Controller.Tend(nowMs, Map.of(), Set.of()));
+        decide(new Controller.Tend(nowMs, Map.of()));
     }
 
     private void decide(Controller.Command command) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A client sets the throttle and starts its moves in two requests, and the controller's round may come between them. */
@@ -68,7 +67,7 @@ class MoveThrottleTest {
     }
 
     private boolean isThrottledAt(long nowMs) {
-        decide(new Controller.Tend(nowMs, Map.of(), Set.of(1, 2, 3)));
+        decide(new Controller.Tend(nowMs, Map.of()));
         return image.config(ALL_BROKERS).containsKey(Mover.OPERATOR_THROTTLE);
     }
 

@@ -36,9 +36,10 @@ import java.util.function.BiFunction;
 /** A random life of a cluster, from one seed, with the invariants checked after every step. */
 final class PartitionHistory {
     private static final PartitionRules RULES = PartitionRules.DEFAULT;
-    private static final UpkeepSettings UPKEEP = new UpkeepSettings(10_000, true, 30_000, 60_000);
+    private static final UpkeepSettings UPKEEP = new UpkeepSettings(true, 30_000, 60_000);
     private static final ConfigResource CLUSTER = new ConfigResource(ConfigResource.Type.BROKER, "");
 
+    private final Healer healer = new Healer(10_000);
     private final Random random;
     private final int level;
     private final int brokerCount;
@@ -214,12 +215,8 @@ final class PartitionHistory {
 
     private void tend() {
         nowMs += random.nextInt(5_000);
-        applied(
-                decisions
-                        .decide(image, new Controller.Tend(nowMs, Map.of(), Set.of()))
-                        .events(),
-                Step.HEAL,
-                Set.of());
+        applied(decisions.decide(image, new Controller.Tend(nowMs, Map.of())).events(), Step.HEAL, Set.of());
+        applied(healer.tend(decisions, image, Set.of(), nowMs), Step.HEAL, Set.of());
     }
 
     private void told(Controller.Command command) {

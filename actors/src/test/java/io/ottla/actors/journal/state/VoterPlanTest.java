@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,42 @@ class VoterPlanTest {
         assertThat(PLAN.next(voters(1, 3), brokers(1, 2, 3), Set.of(2), Set.of()))
                 .as("two voters are no safer than one")
                 .contains(new VoterPlan.Change(voters(1)));
+    }
+
+    @Test
+    void givesNoVoteUpThatTheMajorityNeeds() {
+        List<VoterPlan.Standing> brokers = List.of(standing(1, 0), standing(2, 5_000), standing(3, 0));
+
+        assertThat(PLAN.next(voters(1, 2, 3), brokers, Set.of(3), Set.of())).isEmpty();
+        assertThat(PLAN.outcome(voters(1, 2, 3), brokers, Set.of(2, 3))).isEqualTo(voters(1));
+    }
+
+    @Test
+    void spreadsTheVotesOverTheRacksOfANewAndOfAnExistingCluster() {
+        assertThat(PLAN.outcome(voters(1), inRacks("aabc", 0), Set.of())).isEqualTo(voters(1, 3, 4));
+        assertThat(PLAN.outcome(voters(1, 2, 3), inRacks("aabc", 0), Set.of())).isEqualTo(voters(1, 3, 4));
+        assertThat(PLAN.outcome(voters(1, 2, 3), inRacks("aabb", 0), Set.of())).isEqualTo(voters(1, 2, 3));
+        assertThat(PLAN.outcome(voters(1, 2, 3), inRacks("aaa-", 0), Set.of())).isEqualTo(voters(1, 2, 3));
+    }
+
+    @Test
+    void replacesAVoterInItsRackAndMovesNoVoteWhileOneRestarts() {
+        assertThat(PLAN.outcome(voters(1, 2, 3), inRacks("abcac", 0), Set.of(3)))
+                .isEqualTo(voters(1, 2, 5));
+        assertThat(next(voters(1, 2, 3), inRacks("aabc", 3))).isEmpty();
+    }
+
+    /** Brokers from 1 on, each with a letter as its rack, or a dash for none. */
+    private static List<VoterPlan.Standing> inRacks(String racks, int down) {
+        return IntStream.rangeClosed(1, racks.length())
+                .mapToObj(id -> new VoterCandidate(
+                        id,
+                        voter(id).directoryId(),
+                        voter(id).address(),
+                        Optional.of(racks.substring(id - 1, id)).filter(rack -> !rack.equals("-")),
+                        id != down))
+                .map(candidate -> new VoterPlan.Standing(candidate, 0))
+                .toList();
     }
 
     @Test

@@ -8,12 +8,16 @@ import static io.ottla.actors.simulation.balance.BalanceRule.B4_LEAVE_THE_OPERAT
 import static io.ottla.actors.simulation.balance.BalanceRule.B5_EACH_MOVE_IS_PROGRESS;
 import static io.ottla.actors.simulation.balance.BalanceRule.B6_WAIT_AFTER_A_RESTART;
 import static io.ottla.actors.simulation.balance.BalanceRule.B7_CANCEL_FOR_A_LOST_TARGET;
+import static io.ottla.actors.simulation.balance.BalanceRule.R13_NO_REPAIR_FILLS_A_DISK;
 
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.controller.state.balance.Move;
+import io.ottla.actors.controller.state.balance.Repair;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
@@ -116,9 +120,46 @@ final class BalanceInvariants {
                         () -> orders.start() + " would fill " + disk.path + " of " + broker.id);
             }
         }
+        requireRoomForRepairs(orders.repairs(), directories);
         if (!directories.isEmpty()) {
             lastMovingMs = cluster.nowMs;
         }
+    }
+
+    private void requireRoomForRepairs(List<Repair> repairs, Map<Integer, List<ReplicaDirectory>> directories) {
+        Map<DiskBroker.Disk, Long> arriving = new HashMap<>();
+        for (Repair repair : repairs) {
+            TopicIdPartition id = name(repair);
+            PartitionImage partition = cluster.partition(id);
+            for (int added : without(repair.target(), partition.replicas())) {
+                DiskBroker broker = cluster.brokers.get(added);
+                DiskBroker.Disk disk = directories.getOrDefault(added, List.of()).stream()
+                        .filter(place -> place.topic().equals(id.topic()) && place.partition() == id.partition())
+                        .map(place -> broker.disk(place.path()))
+                        .findAny()
+                        .orElse(broker.disks.get(0));
+                long bytes = disk.usedBytes()
+                        + outstanding(broker, disk)
+                        + arriving.merge(disk, cluster.sizes.get(id), Long::sum);
+                boolean mayPass = id.topic().startsWith("_")
+                        || (partition.isr().size() == 1 && partition.replicas().size() > 2);
+                long limit = mayPass || cluster.sizes.get(id) == 0
+                        ? disk.totalBytes - Math.min(disk.totalBytes / 10, 4L << 30)
+                        : (long) (disk.totalBytes
+                                / 100.0
+                                * BalanceSettings.of(BrokerSettings.defaults(), cluster.image)
+                                        .highPercent());
+                R13_NO_REPAIR_FILLS_A_DISK.require(
+                        bytes <= limit, () -> repair + " would fill " + disk.path + " of " + added);
+            }
+        }
+    }
+
+    private TopicIdPartition name(Repair repair) {
+        return new TopicIdPartition(
+                repair.topicId(),
+                repair.partition(),
+                cluster.image.topics().name(repair.topicId()).orElseThrow());
     }
 
     private Collection<Integer> awaited(Move move) {
@@ -159,7 +200,7 @@ final class BalanceInvariants {
                 case LEADERS -> gap > 0;
                 case RACKS -> racks(before, move, true) > racks(before, move, false);
                 case DISK -> move.bytes() > 0;
-                case DRAIN -> true;
+                case DRAIN, REPAIR -> true;
             };
             B5_EACH_MOVE_IS_PROGRESS.require(progress || late, () -> move + " with the counts " + counts);
             B1_RACK_SPREAD_NEVER_FALLS.require(racks(before, move, true) >= racks(before, move, false), move::toString);
@@ -185,11 +226,12 @@ final class BalanceInvariants {
     }
 
     /** The writer has decided a round's orders. */
-    void rebalanced(MetadataImage before, MetadataImage after) {
+    void rebalanced(MetadataImage before, MetadataImage after, List<Repair> repairs) {
+        List<TopicIdPartition> repaired = repairs.stream().map(this::name).toList();
         for (TopicIdPartition id : cluster.sizes.keySet()) {
             PartitionImage was = BalancedCluster.partition(before, id);
             PartitionImage is = BalancedCluster.partition(after, id);
-            if (!was.replicas().equals(is.replicas())) {
+            if (!was.replicas().equals(is.replicas()) && !repaired.contains(id)) {
                 B4_LEAVE_THE_OPERATORS_PLACEMENT.require(
                         !placedByOperator.contains(id) && !was.isMovedBy(Mover.OPERATOR), () -> was + " became " + is);
                 boolean oneForOne =

@@ -19,7 +19,13 @@ enum BalanceRule {
     /** Broken by telling the balancer that every change was long ago. */
     B6_WAIT_AFTER_A_RESTART,
     /** Broken by dropping the orders to cancel. */
-    B7_CANCEL_FOR_A_LOST_TARGET;
+    B7_CANCEL_FOR_A_LOST_TARGET,
+    /** Broken by having repairs planned without reports. */
+    R13_NO_REPAIR_FILLS_A_DISK,
+    /** Broken by showing the voters' plan brokers without racks. */
+    Q9_SPREAD_OVER_RACKS,
+    /** Broken by showing it all brokers as live. */
+    Q9_KEEP_A_LIVE_MAJORITY;
 
     /** Fails with this rule unless the condition holds. */
     void require(boolean holds, Supplier<String> what) {

@@ -9,6 +9,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.simulation.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -80,9 +81,11 @@ class BalanceSimulation {
         }
         cluster.unreliability = 0;
         cluster.brokers.values().stream().filter(broker -> !broker.up).forEach(cluster::start);
+        cluster.set(DrainedBrokers.SETTING, "");
         cluster.set(BalanceSettings.MODE, "auto");
         cluster.set("ottla.balance.cooldown.ms", 0);
         cluster.runUntilQuiet();
+        cluster.votes.requireSpread();
         requireBalancedOrExplained(cluster);
         return cluster;
     }
@@ -110,7 +113,7 @@ class BalanceSimulation {
         DiskBroker broker = cluster.brokers.get(1 + random.nextInt(cluster.brokers.size()));
         DiskBroker.Disk disk = broker.disks.get(random.nextInt(broker.disks.size()));
         TopicIdPartition partition = List.copyOf(cluster.sizes.keySet()).get(random.nextInt(cluster.sizes.size()));
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(17)) {
             case 0, 1 -> join(cluster, racks);
             case 2 -> cluster.stop(cluster.brokers.get(random.nextBoolean() ? broker.id : cluster.brokers.size()));
             case 3, 4, 5 ->
@@ -127,6 +130,12 @@ class BalanceSimulation {
             case 10 -> cluster.order(BalanceRun.EXECUTE, "");
             case 11 -> cluster.order(BalanceRun.UNPIN, partition.topic());
             case 12 -> cluster.set(BalanceSettings.MODE, random.nextInt(3) == 0 ? "plan" : "auto");
+            case 13 -> cluster.set(DrainedBrokers.SETTING, random.nextInt(3) == 0 ? "" : broker.id);
+            case 14 ->
+                cluster.brokers.values().stream()
+                        .filter(one -> one.up && one.rack.isPresent() && one.rack.equals(broker.rack))
+                        .forEach(cluster::stop);
+            case 15 -> cluster.run(cluster.upBrokers().size() < cluster.brokers.size() ? 600 : 0);
             default -> {
                 if (random.nextInt(3) == 0) {
                     cluster.order(BalanceRun.DRAIN, broker.id + ":" + disk.path);

@@ -68,6 +68,7 @@ final class BalancedCluster {
     final List<Move> begun = new ArrayList<>();
     final BalanceInvariants invariants = new BalanceInvariants(this);
     final Sabotage sabotage;
+    final SimulatedVotes votes;
     MetadataImage image = MetadataImage.EMPTY;
     BalanceStatus status;
     long nowMs;
@@ -88,6 +89,7 @@ final class BalancedCluster {
     BalancedCluster(long seed, int level, Set<BalanceRule> broken) {
         random = new Random(seed);
         sabotage = new Sabotage(this, broken);
+        votes = new SimulatedVotes(this, seed % 2 == 0 ? 5 : 3);
         changeController();
         commit(level == 3 ? decisions.begin() : List.of(new MetadataEvent.ClusterLevelRaised(level)));
         set("ottla.balance.settle.ms", SETTLE_MS);
@@ -98,7 +100,7 @@ final class BalancedCluster {
     }
 
     void changeController() {
-        UpkeepSettings upkeep = new UpkeepSettings(HEAL_AFTER_MS, true, 300_000, 60_000);
+        UpkeepSettings upkeep = new UpkeepSettings(true, 300_000, 60_000);
         decisions =
                 new ControllerDecisions(new ControllerDefaults(1, 3, 10_000, PartitionRules.DEFAULT, upkeep), random);
         balancer = new Balancer();
@@ -252,10 +254,13 @@ final class BalancedCluster {
     void step() {
         nowMs += 1_000;
         copy();
-        decide(new Controller.Tend(nowMs, Map.of(), upBrokers()));
+        decide(new Controller.Tend(nowMs, Map.of()));
+        votes.step(HEAL_AFTER_MS);
+        decide(votes.known());
+        boolean repairs = balancer.observe(sabotage.seen(image), upBrokers(), votes.known(), HEAL_AFTER_MS, nowMs);
         List<Runnable> late = List.copyOf(lateOrders);
         lateOrders.clear();
-        if (nowMs >= nextRoundMs) {
+        if (repairs || nowMs >= nextRoundMs) {
             round();
         }
         late.forEach(Runnable::run);
@@ -312,7 +317,9 @@ final class BalancedCluster {
             disks = known;
             decide(known);
         }
-        Round round = balancer.round(sabotage.seen(image), loads, settings, nowMs);
+        Round round = sabotage.broken().contains(BalanceRule.R13_NO_REPAIR_FILLS_A_DISK)
+                ? balancer.round(image, List.of(), brokers.keySet(), settings, nowMs)
+                : balancer.round(sabotage.seen(image), loads, Set.of(), settings, nowMs);
         BalanceOrders orders = sabotage.orders(round.orders());
         invariants.planned(orders, round.directories(), reports);
         round.directories().forEach((id, places) -> places.forEach(brokers.get(id)::place));
@@ -343,7 +350,7 @@ final class BalancedCluster {
                             !before.topics().equals(orders.basis().topics()));
                 }))
                 .answer(image.sequenceNr());
-        invariants.rebalanced(before, image);
+        invariants.rebalanced(before, image, orders.repairs());
     }
 
     private Map<Integer, Report> reports() {

@@ -237,6 +237,44 @@ class BalancerTest {
     }
 
     @Test
+    void aNewBrokerGetsItsShareOfTheBytesAlsoFromTopicsOfOnePartition() {
+        cluster.join(1, 2, 3);
+        for (int topic = 0; topic < 24; topic++) {
+            cluster.create("t" + topic, 1, 3, topic % 3 == 0 ? GB : 0);
+        }
+
+        cluster.join(4).runUntilQuiet();
+
+        assertThat(cluster.brokers.values())
+                .allSatisfy(
+                        broker -> assertThat(broker.disks.get(0).usedBytes()).isBetween(5 * GB, 7 * GB));
+    }
+
+    @Test
+    void aBrokerWithoutARackBesideOthersGetsItsShareAndIsNamed() {
+        for (int id = 1; id <= 3; id++) {
+            cluster.join(id, "a", 1_000 * GB);
+        }
+        cluster.create("orders", 24, 2, GB);
+
+        cluster.join(4).runUntilQuiet();
+        cluster.create("later", 24, 2, GB);
+
+        assertThat(cluster.replicas().values()).containsOnly(24);
+        assertThat(cluster.status.unmet()).singleElement().asString().contains("racks", "[4] have no rack");
+    }
+
+    @Test
+    void noReplicaLeavesItsRackForABrokerThatMayStandInAnother() {
+        List.of("a", "b", "c").forEach(rack -> cluster.join(cluster.brokers.size() + 1, rack, 1_000 * GB));
+        cluster.create("orders", 12, 3, GB);
+
+        cluster.join(4).runUntilQuiet();
+
+        assertThat(cluster.copies()).isEmpty();
+    }
+
+    @Test
     void excludedTopicsStay() {
         cluster.join(1, 2).set("ottla.balance.exclude.topics", "audit,logs.*");
         Stream.of("audit", "audit2", "logs.web").forEach(topic -> cluster.create(topic, 10, 1, 1_000));
@@ -263,8 +301,8 @@ class BalancerTest {
     void aDeadBrokersOnlyReplicaDoesNotHoldBackTheOthersOnceItIsDecommissioned() {
         cluster.join(1, 2);
         cluster.create("orders", 20, 1, 1_000);
-        cluster.stop(cluster.brokers.get(2));
         cluster.set(DrainedBrokers.SETTING, 2);
+        cluster.stop(cluster.brokers.get(2));
 
         cluster.join(3).runUntilQuiet();
 
@@ -337,7 +375,8 @@ class BalancerTest {
     private BalanceOrders ordersToMove(int partition) {
         Uuid id = cluster.image.topics().topic("orders").orElseThrow().id();
         Move move = new Move(Goal.REPLICAS, id, "orders", partition, 1, 4, "/disk0", "/disk0", 0, "");
-        return new BalanceOrders(cluster.image, List.of(move), List.of(), BalanceRun.of(cluster.image), true);
+        return new BalanceOrders(
+                cluster.image, List.of(), List.of(move), List.of(), BalanceRun.of(cluster.image), true);
     }
 
     private Set<Mover> movers() {

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
@@ -42,7 +43,7 @@ class LargeClusterTest {
         List<LoadReport> reports = reports(image);
 
         BalanceStatus status = new Balancer()
-                .round(image, reports, BalanceSettings.of(BrokerSettings.defaults(), image), 0)
+                .round(image, reports, Set.of(), BalanceSettings.of(BrokerSettings.defaults(), image), 0)
                 .status();
 
         double share = 3.0 * PARTITIONS / (BROKERS + added);

@@ -115,6 +115,7 @@ record Sabotage(BalancedCluster cluster, Set<BalanceRule> broken) {
     BalanceOrders orders(BalanceOrders orders) {
         return new BalanceOrders(
                 cluster.image,
+                orders.repairs(),
                 orders.start().stream().map(this::move).toList(),
                 broken.contains(BalanceRule.B7_CANCEL_FOR_A_LOST_TARGET) ? List.of() : orders.cancel(),
                 orders.run(),

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.EventsAndReply;
+import io.ottla.actors.controller.state.Healer;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.controller.state.partition.PartitionRules;
@@ -41,6 +42,7 @@ final class SimulatedController {
     private final BiConsumer<MetadataImage, MetadataImage> onCommit;
     private final int level;
     private final Map<Integer, Long> heardMs = new HashMap<>();
+    private final Healer healer = new Healer(HEAL_AFTER_MS);
     private LivenessBook book = new LivenessBook(TIMING);
     private long runsSinceMs;
     private long tickedMs;
@@ -68,7 +70,7 @@ final class SimulatedController {
                         3,
                         ControllerDefaults.MAX_PARTITIONS_PER_REQUEST,
                         partitions,
-                        new UpkeepSettings(HEAL_AFTER_MS, true, 1_000, rules.waitsForAllReplicas() ? 60_000 : 300)),
+                        new UpkeepSettings(true, 1_000, rules.waitsForAllReplicas() ? 60_000 : 300)),
                 random);
         this.rules = rules;
         this.invariants = invariants;
@@ -156,7 +158,11 @@ final class SimulatedController {
             invariants.fences(silent, nowMs - since, TIMING.silenceMs());
             fence(silent, nowMs);
         }
-        decide(committed, new Controller.Tend(nowMs, Map.of(), book.answering(nowMs)), nowMs);
+        decide(committed, new Controller.Tend(nowMs, Map.of()), nowMs);
+        Controller.Command repairs = healer.look(committed, book.answering(nowMs), nowMs);
+        if (repairs != null) {
+            decide(committed, repairs, nowMs);
+        }
     }
 
     /** Fences a broker, rightly or not. */

@@ -13,9 +13,12 @@ import io.ottla.protocol.api.Words;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -45,14 +48,19 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             RequestContext context, DescribeConfigsRequestData request, Reply<DescribeConfigsResponseData> reply) {
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
         List<DescribeConfigsResult> results = new ArrayList<>();
+        // Each asks other nodes, so a request gets only one of each.
         CompletionStage<DescribeConfigsResult> balance = null;
+        CompletionStage<DescribeConfigsResult> decommission = null;
         for (DescribeConfigsResource wanted : request.resources()) {
             ConfigResource resource =
                     new ConfigResource(ConfigResource.Type.forId(wanted.resourceType()), wanted.resourceName());
             DescribeConfigsResult result = new DescribeConfigsResult()
                     .setResourceType(wanted.resourceType())
                     .setResourceName(wanted.resourceName());
-            if (!BalanceResource.concerns(resource)) {
+            if (DecommissionResource.concerns(resource) && decommission == null) {
+                decommission = DecommissionResource.describe(broker, cluster, result);
+                results.add(result);
+            } else if (!BalanceResource.concerns(resource)) {
                 results.add(filled(cluster, request, wanted, resource, result));
             } else if (balance == null) {
                 balance = BalanceResource.describe(broker, cluster, result);
@@ -60,11 +68,11 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             }
         }
         DescribeConfigsResponseData response = new DescribeConfigsResponseData().setResults(results);
-        if (balance == null) {
-            reply.complete(response);
-        } else {
-            balance.thenRun(() -> reply.complete(response));
-        }
+        var unused = CompletableFuture.allOf(Stream.of(balance, decommission)
+                        .filter(Objects::nonNull)
+                        .map(CompletionStage::toCompletableFuture)
+                        .toArray(CompletableFuture[]::new))
+                .thenRun(() -> reply.complete(response));
     }
 
     private DescribeConfigsResult filled(

@@ -40,7 +40,7 @@ final class ReplicasResource {
         return Long.parseLong(resource.name().substring(ReplicaListing.RESOURCE.length()));
     }
 
-    private static DescribeConfigsResourceResult entry(String name, String value) {
+    static DescribeConfigsResourceResult entry(String name, String value) {
         return new DescribeConfigsResourceResult()
                 .setName(name)
                 .setValue(value)

@@ -31,11 +31,21 @@ final class BalanceTables {
         if (status.paused() != null) {
             out.println("Paused: " + status.paused().message() + ".");
         }
+        status.decommissions().forEach(one -> out.println(line(one)));
         status.draining().forEach(directory -> out.println("Draining " + directory + "."));
         if (status.pinnedPartitions() > 0) {
             out.println("Pinned by an operator's own placement: " + Words.count(status.pinnedPartitions(), "partition")
                     + ". --unpin lets the balancer move them.");
         }
+    }
+
+    private static String line(BalanceStatus.Decommission one) {
+        String left = one.state().equals(BalanceStatus.Decommission.EMPTY)
+                ? ""
+                : ", with " + Words.count(one.replicas(), "replica") + " (" + Words.bytes(one.bytes()) + ")"
+                        + (one.votes() ? " and its vote" : "") + " left";
+        return "Decommission of broker " + one.broker() + ": " + one.state() + left
+                + (one.message().isEmpty() ? "" : "; " + one.message()) + ".";
     }
 
     private static String change(int now, int after) {
@@ -72,6 +82,7 @@ final class BalanceTables {
         }
         boolean balanced = status.paused() == null
                 && status.unmet().isEmpty()
+                && status.decommissions().isEmpty()
                 && status.draining().isEmpty();
         return mode + (balanced ? "The cluster is balanced." : "No move is planned.");
     }

@@ -51,7 +51,8 @@ public final class ClusterBalance {
         }
     }
 
-    private BalanceStatus describe() {
+    /** The same, with one attempt. */
+    BalanceStatus describe() {
         try {
             return BalanceText.read(orders.statusPieces());
         } catch (JsonProcessingException unreadable) {

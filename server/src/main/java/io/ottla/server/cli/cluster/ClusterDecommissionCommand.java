@@ -1,10 +1,12 @@
 package io.ottla.server.cli.cluster;
 
+import io.ottla.actors.controller.BalanceStatus.Decommission;
 import io.ottla.actors.metadata.BrokerlessListing;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.output.Console;
 import java.time.Duration;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.ApiException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,10 +33,16 @@ import picocli.CommandLine.Parameters;
 final class ClusterDecommissionCommand implements Callable<Integer> {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
 
+    /** A node that restarts holds a decommission up for less. */
+    private static final Duration STUCK_FOR = Duration.ofSeconds(60);
+
     private final Console console;
 
     @Mixin
     private ClusterOptions cluster;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Parameters(paramLabel = "ID", description = "The broker's node id.")
     private int id;
@@ -78,6 +87,7 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
             }
             Node broker = broker(admin);
             if (!drained.ids().contains(id)) {
+                requireAgreement(DecommissionPreview.of(admin, id));
                 drained.add(id);
             }
             waitUntilEmpty(admin);
@@ -92,6 +102,19 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** Scripts are not asked, because they could not answer. */
+    private void requireAgreement(DecommissionPreview preview) {
+        preview.refusal().ifPresent(why -> {
+            throw new CommandFailure("broker " + id + " cannot be decommissioned now: " + why);
+        });
+        String losses = String.join("\n", preview.losses());
+        if (!losses.isEmpty() && console.errIsTerminal()) {
+            confirmation.require(console, losses, String.valueOf(id));
+        } else if (!losses.isEmpty()) {
+            console.err().println(losses);
+        }
     }
 
     /** A running node would register again. */
@@ -129,16 +152,44 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
         BrokerContents contents = new BrokerContents(admin, id);
         long deadline = System.nanoTime() + Duration.ofSeconds(timeoutSeconds).toNanos();
         Optional<String> before = Optional.empty();
+        String obstacle = "";
+        long movedNanos = System.nanoTime();
         for (Optional<String> left = contents.describe(); left.isPresent(); left = contents.describe()) {
+            Optional<Decommission> state = state(admin);
+            String message = state.filter(one -> !one.state().equals(Decommission.EMPTY))
+                    .map(Decommission::message)
+                    .orElse("");
+            boolean stuck =
+                    state.filter(one -> one.state().equals(Decommission.STUCK)).isPresent();
             if (!left.equals(before)) {
                 console.out().println("broker " + id + " has " + left.get());
                 before = left;
             }
-            if (System.nanoTime() > deadline) {
+            if (!message.isEmpty() && !message.equals(obstacle)) {
+                console.err().println("waiting: " + message);
+            }
+            obstacle = message;
+            long now = System.nanoTime();
+            movedNanos = stuck ? movedNanos : now;
+            if (now > deadline || now - movedNanos > STUCK_FOR.toNanos()) {
                 throw new CommandFailure("broker " + id + " still has " + left.get()
-                        + "; the reassignment continues; run this command again to wait for it");
+                        + (stuck
+                                ? "; " + message + "; the decommission goes on when that changes, and --undo ends it"
+                                : "; the reassignment continues; run this command again to wait for it"));
             }
             pause();
+        }
+    }
+
+    /** Empty while there is no controller, and from one that is too old to tell. */
+    private Optional<Decommission> state(Admin admin) {
+        try {
+            return new ClusterBalance(admin)
+                    .describe().decommissions().stream()
+                            .filter(one -> one.broker() == id)
+                            .findAny();
+        } catch (ApiException untold) {
+            return Optional.empty();
         }
     }
 

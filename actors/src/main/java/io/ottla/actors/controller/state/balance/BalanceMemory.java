@@ -20,6 +20,12 @@ final class BalanceMemory {
     /** When a partition last moved from or to a broker. Entries end with the cooldown. */
     final Map<ReplicaKey, Long> movedAtMs = new HashMap<>();
 
+    Absences absences = Absences.NONE;
+    KnownVotes votes = KnownVotes.NONE;
+
+    /** Since when each broker has sent no report. */
+    final Map<Integer, Long> silentSinceMs = new HashMap<>();
+
     private OptionalLong orderedAt = OptionalLong.empty();
 
     /** A new broker, or an operator's order, is a new cause for moves, so the cooldowns end. */

@@ -7,15 +7,21 @@ import java.util.List;
  * What a round of the balancer asks the metadata's writer for.
  *
  * @param basis the metadata that the round saw; the writer refuses what no longer fits
+ * @param repairs the steps of healing and of decommissions
  * @param start moves of replicas and of leaders
  * @param cancel the targets of reassignments that are taken back
  * @param run the state of the run after this round
  * @param electsLeaders whether a replica that becomes the first also takes the leadership at once
  */
 public record BalanceOrders(
-        MetadataImage basis, List<Move> start, List<ReplicaKey> cancel, BalanceRun run, boolean electsLeaders) {
+        MetadataImage basis,
+        List<Repair> repairs,
+        List<Move> start,
+        List<ReplicaKey> cancel,
+        BalanceRun run,
+        boolean electsLeaders) {
     /** Whether there is nothing to write. */
     public boolean isEmpty() {
-        return start.isEmpty() && cancel.isEmpty() && run.equals(BalanceRun.of(basis));
+        return repairs.isEmpty() && start.isEmpty() && cancel.isEmpty() && run.equals(BalanceRun.of(basis));
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
  * @param lowPercent relief ends there, and no move fills its target beyond it; at most {@code highPercent}
  * @param excludedTopics names, or prefixes that end in {@code *}
  * @param electsLeaders {@code auto.leader.rebalance.enable}
+ * @param healAfterMs {@code ottla.self.heal.after.ms}
  */
 public record BalanceSettings(
         Mode mode,
@@ -27,7 +28,8 @@ public record BalanceSettings(
         int highPercent,
         int lowPercent,
         List<String> excludedTopics,
-        boolean electsLeaders) {
+        boolean electsLeaders,
+        long healAfterMs) {
     /** The setting that holds the {@link Mode}. */
     public static final String MODE = "ottla.balance.mode";
 
@@ -72,7 +74,8 @@ public record BalanceSettings(
                 now.getInt(HIGH_PERCENT),
                 now.getInt("ottla.balance.disk.low.percent"),
                 now.getList("ottla.balance.exclude.topics"),
-                now.getBoolean("auto.leader.rebalance.enable"));
+                now.getBoolean("auto.leader.rebalance.enable"),
+                now.getLong("ottla.self.heal.after.ms"));
     }
 
     boolean excludes(String topic) {

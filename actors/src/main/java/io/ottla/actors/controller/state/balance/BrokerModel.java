@@ -11,11 +11,28 @@ final class BrokerModel {
     /** Its position among the brokers of the model. */
     final int index;
 
-    /** The same number for all brokers of a rack. A broker without a rack has one to itself. */
+    /** The same number for all brokers of a rack. A broker without a rack counts to the assumed one, or has one to itself. */
     final int rack;
 
     /** Whether it is active, stays in the cluster and has a current report. Only such brokers give and take. */
     final boolean usable;
+
+    /** Whether it tells no rack although others do. */
+    boolean lacksRack;
+
+    /** Whether it is unfenced and stays in the cluster. */
+    boolean active;
+
+    boolean reported;
+
+    /** Whether its version sends no reports. */
+    boolean older;
+
+    /** Whether its reports have been missing for longer than a busy broker's do. */
+    boolean silentForLong;
+
+    /** The sum of its partitions' weights. */
+    long weight;
 
     final List<DirectoryModel> directories = new ArrayList<>();
 
@@ -38,6 +55,18 @@ final class BrokerModel {
         DirectoryModel best = null;
         for (DirectoryModel directory : directories) {
             if (best == null || directory.room() > best.room()) {
+                best = directory;
+            }
+        }
+        return best;
+    }
+
+    /** The directory with the most room for a repair; null if it has none. */
+    @Nullable
+    DirectoryModel roomiestForRepair(boolean mayPassMark) {
+        DirectoryModel best = null;
+        for (DirectoryModel directory : directories) {
+            if (best == null || directory.roomForRepair(mayPassMark) > best.roomForRepair(mayPassMark)) {
                 best = directory;
             }
         }

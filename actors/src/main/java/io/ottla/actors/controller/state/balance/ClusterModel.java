@@ -5,6 +5,7 @@ import io.ottla.actors.controller.LoadReport;
 import io.ottla.actors.controller.LoadReport.DirectoryLoad;
 import io.ottla.actors.controller.LoadReport.ReplicaLoad;
 import io.ottla.actors.controller.LoadReport.TopicLoad;
+import io.ottla.actors.controller.state.placement.Racks;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
@@ -38,11 +39,19 @@ final class ClusterModel {
     private final Map<Integer, BrokerModel> brokersById = new HashMap<>();
     private final Map<Uuid, List<PartitionModel>> byTopic = new HashMap<>();
 
+    /**
+     * The brokers whose reports are not waited for.
+     *
+     * @param older those whose version sends none
+     * @param overdue those whose reports have long been missing
+     */
+    record Silences(Set<Integer> older, Set<Integer> overdue) {}
+
     /** Uses these reports as they are; the caller leaves out stale ones. */
-    ClusterModel(MetadataImage image, Map<Integer, LoadReport> reports, BalanceSettings settings) {
+    ClusterModel(MetadataImage image, Map<Integer, LoadReport> reports, Silences silences, BalanceSettings settings) {
         this.image = image;
         this.settings = settings;
-        addBrokers(reports);
+        addBrokers(reports, silences);
         image.topics().all().stream()
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(this::addTopic);
@@ -53,25 +62,36 @@ final class ClusterModel {
             }
         }
         partitions.stream().filter(one -> one.image.isReassigning()).forEach(this::reserveArrivals);
+        partitions.forEach(one -> one.replicas.forEach(replica -> replica.broker.weight += one.weight()));
     }
 
-    private void addBrokers(Map<Integer, LoadReport> reports) {
+    private void addBrokers(Map<Integer, LoadReport> reports, Silences silences) {
         Set<Integer> drained = DrainedBrokers.of(image);
         Set<DirectoryName> draining = BalanceRun.of(image).draining();
         Map<String, Integer> racks = new HashMap<>();
+        Optional<String> assumed = Racks.assumed(image.brokers().values().stream()
+                .filter(one -> !drained.contains(one.id()))
+                .map(BrokerImage::rack)
+                .toList());
         for (BrokerImage one : new TreeMap<>(image.brokers()).values()) {
             int index = brokers.size();
             LoadReport report = reports.get(one.id());
             boolean usable = !one.fenced() && !one.inControlledShutdown() && !drained.contains(one.id());
             int rack = one.rack()
+                    .or(() -> assumed)
                     .map(name -> racks.computeIfAbsent(name, unused -> index))
                     .orElse(index);
             BrokerModel broker = new BrokerModel(one.id(), index, rack, usable && report != null);
+            broker.lacksRack = one.rack().isEmpty() && assumed.isPresent();
+            broker.active = usable;
+            broker.reported = report != null;
+            broker.older = report == null && silences.older().contains(one.id());
+            broker.silentForLong = silences.overdue().contains(one.id());
             Optional<Cordon> cordon = Cordon.dynamic(image, one.id());
             for (DirectoryLoad load : report == null ? List.<DirectoryLoad>of() : report.directories()) {
                 boolean cordoned = cordon.map(set -> set.covers(load.path())).orElse(load.cordonedAtStart());
                 boolean drains = cordoned && draining.contains(new DirectoryName(one.id(), load.path()));
-                broker.directories.add(new DirectoryModel(broker, load, cordoned, drains, settings.lowPercent()));
+                broker.directories.add(new DirectoryModel(broker, load, cordoned, drains, settings));
             }
             brokers.add(broker);
             brokersById.put(broker.id, broker);
@@ -155,7 +175,7 @@ final class ClusterModel {
                 DirectoryModel target = replica.directory == null ? replica.broker.emptiest() : replica.directory;
                 if (target != null) {
                     target.reserve(partition.bytes - replica.localBytes);
-                    target.awaitsUnknownBytes |= partition.image.isr().stream().noneMatch(this::hasReported);
+                    target.awaitsUnknownBytes |= partition.image.isr().stream().noneMatch(this::tellsSizes);
                 }
             }
             running.add(new RunningMove(
@@ -168,9 +188,19 @@ final class ClusterModel {
         }
     }
 
-    private boolean hasReported(int id) {
+    /** Whether the sizes of its replicas are known, or not worth waiting for. A move is then cancelled if its target fills up. */
+    boolean tellsSizes(int id) {
         BrokerModel broker = brokersById.get(id);
-        return broker != null && !broker.directories.isEmpty();
+        return broker != null && (broker.reported || broker.older || broker.silentForLong);
+    }
+
+    Optional<BrokerModel> broker(int id) {
+        return Optional.ofNullable(brokersById.get(id));
+    }
+
+    /** For a broker that has not told its directories. */
+    boolean isWhollyCordoned(int id) {
+        return Cordon.dynamic(image, id).filter(Cordon::coversAll).isPresent();
     }
 
     @Nullable

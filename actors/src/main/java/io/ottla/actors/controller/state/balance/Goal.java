@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** What a move is for, the most important first. A move never harms an earlier goal. */
 public enum Goal {
+    /** Each partition has its replicas, and none is on a broker that leaves. */
+    REPAIR,
     /** An operator empties a log directory. */
     DRAIN,
     /** Each partition spans as many racks as it can. */

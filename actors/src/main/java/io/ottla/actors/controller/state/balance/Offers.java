@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What one broker can give away: first of the topic of which it has most more than the target, then the fewest bytes. Each choice goes on
+ * What one broker can give away: first of the topic of which it has most more than the target, then the one that evens out their weights best. Each choice goes on
  * where the last one ended, so a long plan does not look at the same unsuitable replicas for every move.
  */
 final class Offers {
@@ -32,31 +33,50 @@ final class Offers {
 
     /** Takes the best replica that suits the target; empty if none does. */
     Optional<ReplicaModel> take(BrokerModel target, Predicate<ReplicaModel> suits) {
-        Deque<ReplicaModel> best = null;
-        int bestLead = Integer.MIN_VALUE;
+        // Replicas of this weight would close the gap in weight together with the gap in their number.
+        long ideal = Math.max(0, broker.weight - target.weight) / Math.max(1, broker.replicas - target.replicas);
+        Offer best = null;
         int known = topics.size();
         for (int choices = shares.choices(); choices > 0 && (next < replicas.size() || known-- > 0); ) {
             Deque<ReplicaModel> topic = next < replicas.size() ? nextTopic() : topics.remove();
             if (!topic.isEmpty()) {
                 topics.add(topic);
             }
-            if (turnTo(topic, suits)) {
+            Offer offer = offer(topic, target, ideal, suits);
+            if (offer != null) {
                 choices--;
-                PartitionModel partition = topic.element().partition;
-                int lead = shares.lead(partition, broker, target);
-                if (best == null || lead > bestLead || (lead == bestLead && partition.bytes < bytes(best))) {
-                    best = topic;
-                    bestLead = lead;
-                }
+                best = best == null || offer.beats(best) ? offer : best;
             }
         }
-        Optional<ReplicaModel> taken = Optional.ofNullable(best).map(Deque::remove);
-        taken.ifPresent(replica -> shares.moved(replica.partition, broker, target));
-        return taken;
+        if (best == null) {
+            return Optional.empty();
+        }
+        ReplicaModel taken =
+                best.largest() ? best.topic().removeLast() : best.topic().removeFirst();
+        shares.moved(taken.partition, broker, target);
+        return Optional.of(taken);
     }
 
-    private static long bytes(Deque<ReplicaModel> topic) {
-        return topic.element().partition.bytes;
+    /** The replica at one end of a topic's queue, and how far its weight is from the ideal. */
+    private record Offer(Deque<ReplicaModel> topic, boolean largest, int lead, long miss) {
+        boolean beats(Offer other) {
+            return lead > other.lead || (lead == other.lead && miss < other.miss);
+        }
+    }
+
+    private @Nullable Offer offer(
+            Deque<ReplicaModel> topic, BrokerModel target, long ideal, Predicate<ReplicaModel> suits) {
+        if (!turnTo(topic, suits)) {
+            return null;
+        }
+        long firstMiss = Math.abs(topic.getFirst().partition.weight() - ideal);
+        long lastMiss = Math.abs(topic.getLast().partition.weight() - ideal);
+        boolean largest = lastMiss < firstMiss && suits.test(topic.getLast());
+        return new Offer(
+                topic,
+                largest,
+                shares.lead(topic.getFirst().partition, broker, target),
+                largest ? lastMiss : firstMiss);
     }
 
     private Deque<ReplicaModel> nextTopic() {
@@ -66,7 +86,7 @@ final class Offers {
             next++;
         }
         List<ReplicaModel> ofTopic = new ArrayList<>(replicas.subList(first, next));
-        ofTopic.sort((one, other) -> Long.compare(one.partition.bytes, other.partition.bytes));
+        ofTopic.sort((one, other) -> Long.compare(one.partition.weight(), other.partition.weight()));
         return new ArrayDeque<>(ofTopic);
     }
 

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A partition while a plan is made. */
 final class PartitionModel {
+    private static final int WEIGHED_SECONDS = 3_600;
+    private static final int RESERVED_SECONDS = 60;
+
     final TopicImage topic;
     final PartitionImage image;
 
@@ -17,7 +20,10 @@ final class PartitionModel {
     /** Whether the balancer may change its replicas. */
     final boolean free;
 
-    /** The size of its largest replica. */
+    /** Whether a step of a repair is planned for it, so that no other goal changes its replicas. */
+    boolean repairing;
+
+    /** The size of its largest replica, without what the store has. */
     long bytes;
 
     /** How fast its leader's log grows. */
@@ -31,6 +37,20 @@ final class PartitionModel {
         this.image = image;
         this.free = free;
         replicas = new ArrayList<>(image.replicas().size());
+    }
+
+    String name() {
+        return topic.name() + "-" + image.partition();
+    }
+
+    /** What a replica means to its broker: its bytes, and those of an hour's writes. */
+    long weight() {
+        return bytes + bytesPerSecond * WEIGHED_SECONDS;
+    }
+
+    /** Its bytes, and what is written while a repair copies them. */
+    long bytesToReserve() {
+        return bytes + Math.min(bytes, bytesPerSecond * RESERVED_SECONDS);
     }
 
     @Nullable

@@ -6,7 +6,6 @@ import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
-import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +27,7 @@ final class Pauses {
     }
 
     /** What makes the plan incomplete, because a broker or a partition is not as it will be. */
-    static Optional<Pause> ofCluster(ClusterModel cluster) {
+    static Optional<Pause> ofCluster(ClusterModel cluster, RepairGoal repairs) {
         MetadataImage image = cluster.image;
         Set<Integer> drained = DrainedBrokers.of(image);
         List<Integer> down = new ArrayList<>();
@@ -45,11 +44,10 @@ final class Pauses {
             return Optional.of(PauseReason.BROKER_DOWN.because("the brokers " + down
                     + " are down: start them, or remove them with 'ottla cluster decommission ID'"));
         }
-        Optional<PartitionModel> healed = healed(cluster, drained);
+        Optional<PartitionModel> healed = healed(repairs, drained);
         if (healed.isPresent()) {
-            return healed.map(
-                    partition -> PauseReason.HEALING.because("healing or a decommission has not finished with "
-                            + partition.topic.name() + "-" + partition.image.partition()));
+            return healed.map(partition ->
+                    PauseReason.HEALING.because("healing or a decommission has not finished with " + partition.name()));
         }
         return silent.isEmpty()
                 ? Optional.empty()
@@ -57,24 +55,13 @@ final class Pauses {
                         + " have not reported their disks; they may be busy, or run an older version"));
     }
 
-    /** A partition that healing moves, or will move. It cannot move one without a leader. */
-    private static Optional<PartitionModel> healed(ClusterModel cluster, Set<Integer> drained) {
-        List<BrokerModel> open = cluster.brokers.stream()
-                .filter(broker -> broker.usable && broker.directories.stream().anyMatch(DirectoryModel::isOpen))
-                .toList();
-        return cluster.partitions.stream()
-                .filter(partition -> partition.image.hasLeader() && isHealed(partition, drained, open))
+    /** A partition that healing moves, or that has yet to leave a decommissioned broker. */
+    private static Optional<PartitionModel> healed(RepairGoal repairs, Set<Integer> drained) {
+        return repairs.patients.stream()
+                .filter(patient -> patient.isUnderWay()
+                        || (patient.partition.image.hasLeader()
+                                && !Collections.disjoint(drained, patient.partition.image.replicas())))
+                .map(patient -> patient.partition)
                 .findFirst();
-    }
-
-    private static boolean isHealed(PartitionModel partition, Set<Integer> drained, List<BrokerModel> open) {
-        PartitionImage image = partition.image;
-        if (!drained.isEmpty() && !Collections.disjoint(drained, image.replicas())) {
-            return true;
-        }
-        return image.isReassigning()
-                ? !image.isMovedBy(Mover.BALANCER) && !image.isMovedBy(Mover.OPERATOR)
-                : partition.replicas.size() < partition.topic.wantedReplicas(image)
-                        && open.stream().anyMatch(broker -> partition.on(broker) == null);
     }
 }

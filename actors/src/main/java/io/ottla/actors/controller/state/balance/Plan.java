@@ -26,6 +26,7 @@ final class Plan {
     /** Whether the balancer may take this replica off its broker. */
     boolean mayLeave(ReplicaModel replica) {
         return replica.partition.free
+                && !replica.partition.repairing
                 && !replica.moved
                 && replica.broker.usable
                 && !isCooling(replica.partition, replica.broker);
@@ -36,9 +37,15 @@ final class Plan {
         PartitionModel partition = replica.partition;
         return partition.on(target) == null
                 && partition.racksAllow(replica.broker.rack, target.rack)
+                && !(target.lacksRack && isOnlyOneInItsRack(replica))
                 && partition.bytes <= target.room()
                 && !partition.image.removingReplicas().contains(target.id)
                 && !isCooling(partition, target);
+    }
+
+    /** A broker without a rack may stand in one that the partition has already. */
+    private static boolean isOnlyOneInItsRack(ReplicaModel replica) {
+        return replica.partition.replicas.size() > 1 && replica.partition.replicasIn(replica.broker.rack) == 1;
     }
 
     boolean isCooling(PartitionModel partition, BrokerModel broker) {
@@ -73,6 +80,8 @@ final class Plan {
         int first = replica.partition.replicas.get(0) == replica ? sign : 0;
         replica.broker.replicas -= sign;
         replica.broker.leaders -= first;
+        replica.broker.weight -= sign * replica.partition.weight();
+        target.broker.weight += sign * replica.partition.weight();
         target.broker.replicas += sign;
         target.broker.leaders += first;
         target.reserve(sign * replica.partition.bytes);

@@ -17,6 +17,15 @@ final class RackGoal {
     }
 
     void plan() {
+        List<Integer> rackless = brokers.stream()
+                .filter(broker -> broker.lacksRack)
+                .map(broker -> broker.id)
+                .toList();
+        if (!rackless.isEmpty()) {
+            plan.cannotMeet(
+                    Goal.RACKS, "the brokers " + rackless + " have no rack, but others do: start them with --rack");
+            return;
+        }
         long racks = brokers.stream().map(broker -> broker.rack).distinct().count();
         if (racks < 2 || racks == plan.cluster.brokers.size()) {
             return;
@@ -37,7 +46,7 @@ final class RackGoal {
             plan.cannotMeet(
                     Goal.RACKS,
                     "partitions that span fewer racks than they could: " + narrow.size() + ", such as "
-                            + first.topic.name() + "-" + first.image.partition() + "; "
+                            + first.name() + "; "
                             + (first.free ? "no broker of another rack may take a replica now" : Obstacles.HELD));
         }
     }

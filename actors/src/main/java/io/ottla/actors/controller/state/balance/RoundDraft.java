@@ -20,6 +20,7 @@ final class RoundDraft {
     private final long nowMs;
     private final BalanceRun run;
     private final Optional<Pause> stopped;
+    private final RepairGoal repairs;
     private final Optional<Pause> incomplete;
     private final StatusDraft status;
     private final List<ReplicaKey> cancelled = new ArrayList<>();
@@ -34,13 +35,24 @@ final class RoundDraft {
         settings = cluster.settings;
         run = BalanceRun.of(cluster.image);
         stopped = Pauses.ofAll(cluster.image, settings);
-        incomplete = Pauses.ofCluster(cluster);
+        repairs = new RepairGoal(cluster, memory.absences);
+        repairs.directories.forEach((broker, places) -> directories.put(broker, new ArrayList<>(places)));
+        incomplete = Pauses.ofCluster(cluster, repairs);
         status = new StatusDraft(cluster);
+    }
+
+    boolean hasPatients() {
+        return !repairs.patients.isEmpty();
     }
 
     Round decide() {
         reviewRunningMoves();
-        Plan plan = plan();
+        RepairStatus repaired = new RepairStatus(cluster, repairs, memory.absences, memory.votes);
+        Plan plan = new Plan(cluster, memory.movedAtMs.keySet());
+        repaired.unmet().forEach(why -> plan.cannotMeet(Goal.REPAIR, why));
+        if (settings.mode() != Mode.OFF) {
+            balance(plan);
+        }
         // A cancelled move changes the cluster that the plan assumed.
         List<Move> starting = log.isEmpty() ? Starts.of(plan, this::mayBegin) : List.of();
         starting.forEach(this::chooseDirectory);
@@ -53,18 +65,27 @@ final class RoundDraft {
                 .or(() -> stopped)
                 .or(() -> settling(plan));
         return new Round(
-                status.of(plan, run, pause),
-                new BalanceOrders(cluster.image, written, cancelled, next, settings.electsLeaders() || run.executing()),
+                status.of(plan, run, pause, repaired.decommissions()),
+                new BalanceOrders(
+                        cluster.image,
+                        repairs.starting,
+                        written,
+                        cancelled,
+                        next,
+                        settings.electsLeaders() || run.executing()),
                 directories,
                 Allowances.of(cluster),
                 !cluster.running.isEmpty() || !starting.isEmpty() || endsByItself(pause),
                 log);
     }
 
-    /** Whether to look again soon. A decommission's moves are about to begin, and their throttle needs the write rates. */
+    /** Whether to look again soon. A repair is about to begin, or may wait for a report. */
     private boolean endsByItself(Optional<Pause> pause) {
         boolean ordered = run.executing() || !run.draining().isEmpty();
-        return PauseReason.HEALING.is(incomplete)
+        boolean awaitsReport =
+                cluster.brokers.stream().anyMatch(broker -> broker.active && !cluster.tellsSizes(broker.id));
+        return !repairs.starting.isEmpty()
+                || (awaitsReport && !repairs.patients.isEmpty())
                 || (ordered && (PauseReason.NO_REPORT.is(pause) || PauseReason.SETTLING.is(pause)));
     }
 
@@ -109,11 +130,7 @@ final class RoundDraft {
         }
     }
 
-    private Plan plan() {
-        Plan plan = new Plan(cluster, memory.movedAtMs.keySet());
-        if (settings.mode() == Mode.OFF) {
-            return plan;
-        }
+    private void balance(Plan plan) {
         List<DirectoryModel> measured = cluster.directories()
                 .filter(directory -> directory.broker.usable)
                 .toList();
@@ -131,7 +148,6 @@ final class RoundDraft {
                     || plan.moves.stream().anyMatch(move -> move.goal() == Goal.REPLICAS);
             new LeaderGoal(plan).plan(afterReplicas || run.started().contains(Goal.LEADERS));
         }
-        return plan;
     }
 
     private boolean needsRelief(DirectoryModel directory) {

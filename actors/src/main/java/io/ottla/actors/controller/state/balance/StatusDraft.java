@@ -29,7 +29,7 @@ final class StatusDraft {
         add(move, progress.bytesLeft(), true, progress.whyItWaits().orElse(move.reason()));
     }
 
-    BalanceStatus of(Plan plan, BalanceRun run, Optional<Pause> pause) {
+    BalanceStatus of(Plan plan, BalanceRun run, Optional<Pause> pause, List<BalanceStatus.Decommission> decommissions) {
         plan.moves.forEach(move -> add(move, move.bytes(), false, move.reason()));
         long busiest = Stream.concat(bytesIn.values().stream(), bytesOut.values().stream())
                 .reduce(0L, Math::max);
@@ -47,7 +47,8 @@ final class StatusDraft {
                         .count(),
                 List.copyOf(plan.unmet),
                 shares(),
-                List.copyOf(shown));
+                List.copyOf(shown),
+                decommissions);
     }
 
     private void add(Move move, long bytes, boolean begun, String reason) {

@@ -1,4 +1,4 @@
-/** Plans and paces the moves that spread replicas over racks, disks and brokers. Pure. */
+/** Plans and paces all moves of replicas: repairs, decommissions, and the spread over racks, disks and brokers. Pure. */
 @NullMarked
 package io.ottla.actors.controller.state.balance;
 

@@ -44,8 +44,10 @@ public final class Placement {
      * @param asleep those that can hold a copy when they are back
      */
     public Placement(List<Site> awake, List<Site> asleep) {
-        Stream.concat(awake.stream(), asleep.stream())
-                .forEach(site -> racks.put(site.brokerId(), site.failureDomain()));
+        List<Site> all = Stream.concat(awake.stream(), asleep.stream()).toList();
+        Optional<String> assumed = Racks.assumed(all.stream().map(Site::rack).toList());
+        all.forEach(
+                site -> racks.put(site.brokerId(), site.rack().or(() -> assumed).orElseGet(site::failureDomain)));
         ring = alternateRacks(awake);
         this.asleep = alternateRacks(asleep);
     }

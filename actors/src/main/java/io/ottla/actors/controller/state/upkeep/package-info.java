@@ -1,4 +1,4 @@
-/** What the controller does unasked: it heals partitions, returns leaderships and finishes decommissions. */
+/** What the controller does unasked: it returns leaderships to their preferred replicas. */
 @NullMarked
 package io.ottla.actors.controller.state.upkeep;
 

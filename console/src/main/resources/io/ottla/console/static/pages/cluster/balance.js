@@ -38,12 +38,15 @@ const MOVES = [
 ];
 
 function notices(plan, moves) {
-  const { mode, executing, paused, unmet, draining } = plan;
+  const { mode, executing, paused, unmet, draining, decommissions = [] } = plan;
   return [
     paused && notice('warning', 'Moves are paused.', `Because ${paused.message}.`),
     unmet.map(({ goal, message }) => notice('warning', `The goal “${goal}” is unreachable.`, `${message}.`)),
     draining.map((directory) => notice(null, `The directory ${directory} is being drained.`)),
-    moves === 0 && !paused && unmet.length === 0 && notice('good', 'The cluster is balanced.'),
+    decommissions.map(({ broker, state, replicas, message }) => notice(state === 'moving' ? null : 'warning',
+      `The decommission of broker ${broker} is ${state === 'empty' ? 'not finished' : state}.`,
+      `Replicas left: ${replicas}${message && `; ${message}`}.`)),
+    moves === 0 && !paused && unmet.length + decommissions.length === 0 && notice('good', 'The cluster is balanced.'),
     moves > 0 && mode === 'plan' && !executing && notice(null, 'This plan waits for an operator.', 'Execute runs it.'),
   ];
 }

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.controller.state.balance.AbsenceBook;
+import io.ottla.actors.controller.state.balance.RepairGoal;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
-import io.ottla.actors.controller.state.upkeep.AbsenceBook;
-import io.ottla.actors.controller.state.upkeep.SelfHealing;
-import io.ottla.actors.controller.state.upkeep.Upkeep;
-import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -24,10 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the controller does by itself as time passes (safety rule R6). */
-class UpkeepTest {
+class HealingTest {
     private static final long HEAL_AFTER_MS = 10_000;
 
-    private Upkeep upkeep = newController();
+    private Healer healer = newController();
     private Set<Integer> answering = Set.of();
     private long nowMs;
 
@@ -89,13 +87,12 @@ class UpkeepTest {
         MetadataImage gone = Clusters.fenced(orders(4), 2, 3);
 
         after(gone, 59_000);
-        assertThat(upkeep.whyHealingIsPaused()).isEmpty();
+        assertThat(healer.status().unmet()).isEmpty();
         after(gone, 1_000);
 
-        assertThat(upkeep.whyHealingIsPaused())
-                .hasValueSatisfying(why -> assertThat(why).contains("[2, 3]").contains("ottla cluster decommission"));
+        assertThat(healer.status().unmet()).singleElement().asString().contains("[2, 3]", "ottla cluster decommission");
         look(orders(4));
-        assertThat(upkeep.whyHealingIsPaused()).isEmpty();
+        assertThat(healer.status().unmet()).isEmpty();
     }
 
     @Test
@@ -103,7 +100,7 @@ class UpkeepTest {
         MetadataImage image = orders(3);
         for (int old = 1; old <= 3; old++) {
             int fresh = 3 + old;
-            upkeep = newController();
+            healer = newController();
             image = MetadataReplay.replay(
                     Clusters.fenced(image, old),
                     List.of(Clusters.registered(fresh), new MetadataEvent.BrokerUnfenced(fresh)));
@@ -143,8 +140,8 @@ class UpkeepTest {
 
     @Test
     void nothingIsHealedWhereThatIsTurnedOff() {
-        MetadataImage off = Clusters.configured(orders(5), "ottla.self.heal.after.ms", "0");
-        MetadataImage gone = Clusters.fenced(off, 3);
+        healer = new Healer(0);
+        MetadataImage gone = Clusters.fenced(orders(5), 3);
 
         assertThat(after(gone, 10 * HEAL_AFTER_MS)).isEqualTo(gone);
     }
@@ -233,18 +230,18 @@ class UpkeepTest {
 
     @Test
     void onlySoManyPartitionsAreHealedAtOnce() {
-        MetadataImage gone = Clusters.fenced(many(5, 3 * SelfHealing.MAX_AT_ONCE), 3);
+        MetadataImage gone = Clusters.fenced(many(5, 3 * RepairGoal.MAX_AT_ONCE), 3);
 
         MetadataImage healing = after(gone, HEAL_AFTER_MS);
 
         assertThat(Clusters.topic(healing, "orders").partitions())
                 .filteredOn(PartitionImage::isReassigning)
-                .hasSize(SelfHealing.MAX_AT_ONCE);
+                .hasSize(RepairGoal.MAX_AT_ONCE);
     }
 
     @Test
     void aBrokerThatDiesBeforeItHasItsCopiesIsGivenUpHoweverManyThereAre() {
-        MetadataImage gone = Clusters.fenced(many(7, 3 * SelfHealing.MAX_AT_ONCE), 3);
+        MetadataImage gone = Clusters.fenced(many(7, 3 * RepairGoal.MAX_AT_ONCE), 3);
         MetadataImage healing = after(gone, HEAL_AFTER_MS);
         int dead = Clusters.topic(healing, "orders").partitions().stream()
                 .filter(PartitionImage::isReassigning)
@@ -261,9 +258,9 @@ class UpkeepTest {
 
     @Test
     void movesOfAnOperatorDoNotHoldHealingUp() {
-        MetadataImage image = Clusters.with(many(6, SelfHealing.MAX_AT_ONCE), "calm", 2, List.of(List.of(4, 6)));
+        MetadataImage image = Clusters.with(many(6, RepairGoal.MAX_AT_ONCE), "calm", 2, List.of(List.of(4, 6)));
         MetadataImage moving = image;
-        for (int partition = 0; partition < SelfHealing.MAX_AT_ONCE; partition++) {
+        for (int partition = 0; partition < RepairGoal.MAX_AT_ONCE; partition++) {
             moving = reassigned(moving, partition, 1, 2, 5);
         }
 
@@ -302,8 +299,10 @@ class UpkeepTest {
         MetadataImage restarting = Clusters.fenced(drained, 4);
 
         assertThat(after(restarting, 10 * HEAL_AFTER_MS)).isEqualTo(restarting);
-        assertThat(upkeep.whyHealingIsPaused())
-                .hasValueSatisfying(why -> assertThat(why).contains("finish the decommission: start brokers [4]"));
+        assertThat(healer.status().decommissions())
+                .singleElement()
+                .asString()
+                .contains("stuck", "orders-0: start brokers [4]");
 
         assertThat(orders(after(Clusters.unfenced(restarting, 4), 1)).addingReplicas())
                 .containsExactly(4);
@@ -320,8 +319,8 @@ class UpkeepTest {
     @ValueSource(ints = {1, 2})
     void aSlowIncreaseOfTheReplicationFactorDelaysNeitherHealingNorDecommission(int level) {
         MetadataImage growing = Clusters.with(
-                Clusters.atLevel(many(6, SelfHealing.MAX_AT_ONCE), level), "calm", 2, List.of(List.of(4, 3)));
-        for (int partition = 0; partition < SelfHealing.MAX_AT_ONCE; partition++) {
+                Clusters.atLevel(many(6, RepairGoal.MAX_AT_ONCE), level), "calm", 2, List.of(List.of(4, 3)));
+        for (int partition = 0; partition < RepairGoal.MAX_AT_ONCE; partition++) {
             growing = reassigned(growing, partition, 1, 2, 3, 5);
         }
 
@@ -360,7 +359,7 @@ class UpkeepTest {
     }
 
     private List<MetadataEvent> look(MetadataImage image) {
-        return upkeep.tend(image, answering, nowMs);
+        return healer.tend(image, answering, nowMs);
     }
 
     /** The image after the controller has watched for so long, in small steps, up to the first thing it does. */
@@ -374,8 +373,7 @@ class UpkeepTest {
         return MetadataReplay.replay(image, events);
     }
 
-    private static Upkeep newController() {
-        return new Upkeep(
-                new UpkeepSettings(HEAL_AFTER_MS, false, 1_000, 60_000), PartitionRules.DEFAULT, new BrokerLoads());
+    private static Healer newController() {
+        return new Healer(HEAL_AFTER_MS);
     }
 }

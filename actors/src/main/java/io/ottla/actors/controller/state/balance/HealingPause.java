@@ -1,4 +1,4 @@
-package io.ottla.actors.controller.state.upkeep;
+package io.ottla.actors.controller.state.balance;
 
 import io.ottla.actors.controller.state.partition.Moves;
 import io.ottla.actors.metadata.BrokerImage;

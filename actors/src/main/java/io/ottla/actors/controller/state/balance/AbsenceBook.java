@@ -1,4 +1,4 @@
-package io.ottla.actors.controller.state.upkeep;
+package io.ottla.actors.controller.state.balance;
 
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
@@ -21,6 +21,9 @@ public final class AbsenceBook {
 
     /** A broker that answers but has not opened its logs after so long counts as gone. */
     public static final long LONGEST_START_MS = 3_600_000;
+
+    /** Brokers that are away for less are not worth a word: a cluster that starts has none at first. */
+    private static final long TELL_AFTER_MS = 60_000;
 
     private final Map<Integer, Long> goneMs = new HashMap<>();
     private final Map<Integer, Long> backMs = new HashMap<>();
@@ -68,24 +71,14 @@ public final class AbsenceBook {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether so many brokers are gone that nothing is to be concluded from it. */
-    boolean isPaused() {
-        return !missed.isEmpty();
-    }
-
-    /** Whom it waits for when so many have been gone for at least so long; else nobody. */
-    Set<Integer> missedFor(long ms) {
-        return pausedMs >= ms ? missed : Set.of();
-    }
-
-    /** The registered brokers that have been gone for so long. */
-    Set<Integer> goneFor(long ms) {
-        return atLeast(goneMs, ms);
-    }
-
-    /** Brokers that have been present for at least this long. */
-    Set<Integer> backFor(long ms) {
-        return atLeast(backMs, ms);
+    /** Nobody counts as lost while half of the brokers are gone, or if {@code healAfterMs} is 0. */
+    Absences conclusions(long healAfterMs) {
+        boolean heals = healAfterMs > 0 && missed.isEmpty();
+        return new Absences(
+                heals ? atLeast(goneMs, healAfterMs) : Set.of(),
+                heals ? atLeast(backMs, healAfterMs) : Set.of(),
+                atLeast(goneMs, TELL_AFTER_MS),
+                pausedMs >= TELL_AFTER_MS ? missed : Set.of());
     }
 
     private static Set<Integer> atLeast(Map<Integer, Long> durations, long ms) {

@@ -1,0 +1,38 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.Controller.ConfigChange;
+import io.ottla.actors.controller.Controller.ConfigResult;
+import io.ottla.actors.controller.state.balance.DecommissionCheck;
+import io.ottla.actors.controller.state.balance.KnownVotes;
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.common.protocol.Errors;
+
+/** Refuses to begin a decommission that would cost the journal's majority or a last copy, however its setting is changed. */
+final class DecommissionDecisions {
+    private DecommissionDecisions() {}
+
+    /** The decision about a change of settings, or the refusal in its place. */
+    static Decision<ConfigResult> guarded(
+            MetadataImage image, KnownVotes votes, ConfigChange change, Decision<ConfigResult> decision) {
+        if (!change.values().containsKey(DrainedBrokers.SETTING)) {
+            return decision;
+        }
+        MetadataImage after = MetadataReplay.replay(image, decision.events());
+        Set<Integer> added = new TreeSet<>(DrainedBrokers.of(after));
+        added.removeAll(DrainedBrokers.of(image));
+        for (int broker : added) {
+            Optional<String> refusal = new DecommissionCheck(after, votes, broker).refusal();
+            if (refusal.isPresent()) {
+                String words = "Broker " + broker + " cannot be decommissioned now: " + refusal.get() + ".";
+                return new Decision<>(List.of(), new ConfigResult(change.resource(), Errors.INVALID_REQUEST, words));
+            }
+        }
+        return decision;
+    }
+}

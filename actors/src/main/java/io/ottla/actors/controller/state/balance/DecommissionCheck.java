@@ -1,0 +1,112 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+
+/** What it costs to take a broker out of the cluster, together with those that are being decommissioned already. */
+public final class DecommissionCheck {
+    /** DescribeConfigs shows a check as the settings of this reserved topic name, followed by the broker's id. */
+    public static final String RESOURCE = "/decommission/";
+
+    /** The setting with the {@link #refusal}; empty if there is none. */
+    public static final String REFUSAL = "refusal";
+
+    /** The setting with the {@link #losses}, one in each line. */
+    public static final String LOSSES = "losses";
+
+    private final MetadataImage image;
+    private final KnownVotes votes;
+    private final int broker;
+    private final Set<Integer> leaving;
+    private final Set<Integer> staying;
+
+    /** The check of this broker. */
+    public DecommissionCheck(MetadataImage image, KnownVotes votes, int broker) {
+        this.image = image;
+        this.votes = votes;
+        this.broker = broker;
+        leaving = new HashSet<>(DrainedBrokers.of(image));
+        leaving.add(broker);
+        staying = new TreeSet<>(image.brokers().keySet());
+        staying.removeAll(leaving);
+    }
+
+    /** Why it must not begin, with the way out. */
+    public Optional<String> refusal() {
+        return lastBroker().or(this::lostMajority).or(this::lastCopies);
+    }
+
+    /** The copies and votes that no other broker can take over, as sentences. */
+    public List<String> losses() {
+        List<String> losses = new ArrayList<>();
+        int reduced = partitions((topic, partition) -> topic.wantedReplicas(partition) > staying.size())
+                .size();
+        if (reduced > 0) {
+            losses.add((reduced == 1 ? "1 partition keeps" : reduced + " partitions keep") + " only "
+                    + (staying.size() == 1 ? "1 copy" : staying.size() + " copies")
+                    + ", fewer than the topic asks for.");
+        }
+        int after = votes.voters().isEmpty() ? 0 : votes.after(image, leaving).size();
+        if (after < votes.voters().size()) {
+            losses.add("The metadata journal keeps " + after + " of its "
+                    + votes.voters().size() + " voters"
+                    + (after == 1 ? ", so the cluster stands still while that node is down." : "."));
+        }
+        return losses;
+    }
+
+    Optional<String> lastBroker() {
+        return staying.isEmpty() && image.brokers().containsKey(broker)
+                ? Optional.of("no other broker stays to take its replicas: add one first")
+                : Optional.empty();
+    }
+
+    /** Safety rule Q9. */
+    Optional<String> lostMajority() {
+        if (!votes.voters().contains(broker) || !votes.after(image, leaving).contains(broker)) {
+            return Optional.empty();
+        }
+        List<Integer> down = image.brokers().keySet().stream()
+                .filter(id -> id != broker
+                        && (image.liveBroker(id).isEmpty() || votes.stuck().contains(id)))
+                .sorted()
+                .toList();
+        return Optional.of("the metadata journal would lose its majority, because the nodes " + down
+                + " are down: start them, or decommission them first if they are lost for good");
+    }
+
+    private Optional<String> lastCopies() {
+        List<String> last = partitions((topic, partition) -> !partition.hasLeader()
+                && (leaving.containsAll(partition.replicas())
+                        || (partition.elr().isEmpty()
+                                ? partition.lastKnownLeader() == broker
+                                : leaving.containsAll(partition.elr()))));
+        return RepairStatus.named(last)
+                .map(names -> "it has the last complete copy of " + names + " and does not serve it: start the node, or"
+                        + " give those records up by deleting the topic or with 'ottla partition elect --unclean',"
+                        + " which needs another replica or a replacement of the node");
+    }
+
+    /** Of those that have a replica on the broker. */
+    private List<String> partitions(BiPredicate<TopicImage, PartitionImage> chosen) {
+        List<String> names = new ArrayList<>();
+        for (TopicImage topic : image.topics().all()) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.replicas().contains(broker) && chosen.test(topic, partition)) {
+                    names.add(topic.name() + "-" + partition.partition());
+                }
+            }
+        }
+        names.sort(null);
+        return names;
+    }
+}

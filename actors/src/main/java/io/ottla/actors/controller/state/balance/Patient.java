@@ -1,0 +1,209 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.controller.state.balance.RepairGoal.Roster;
+import io.ottla.actors.controller.state.partition.Moves;
+import io.ottla.actors.metadata.Mover;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.storage.config.ServiceTopics;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the next step for a partition that does not have the replicas it should (safety rule R6).
+ *
+ * <pre>
+ *   too few copies  -> add replicas, wait until they are in sync
+ *   enough copies   -> take away what is on drained and unregistered brokers, then the newest surplus
+ *   under way to a broker that is gone or full, or no longer needed -> go on without it
+ * </pre>
+ *
+ * <p>Every step is a reassignment of a partition that has a leader. Nothing is taken away before all that stay are in sync.
+ */
+final class Patient {
+    final PartitionModel partition;
+
+    /** Why it cannot go on; null if it can, or waits for something that ends by itself. */
+    @Nullable
+    RepairObstacle obstacle;
+
+    private final PartitionImage image;
+    private final Roster roster;
+    private final int wanted;
+
+    Patient(PartitionModel partition, Roster roster) {
+        this.partition = partition;
+        this.roster = roster;
+        image = partition.image;
+        wanted = partition.topic.wantedReplicas(image);
+    }
+
+    /** Whether its copies may pass the upper mark of a disk (safety rule R13): the cluster needs it, or it has lost two and has one left. */
+    boolean isUrgent() {
+        List<Integer> original = Moves.original(image);
+        int present = 0;
+        for (int id : original) {
+            present += roster.isStaying(id) || image.isr().contains(id) ? 1 : 0;
+        }
+        return ServiceTopics.isOne(partition.topic.name()) || (present == 1 && original.size() > 2);
+    }
+
+    /** Whether healing or a decommission moves it now, or has a step for it. */
+    boolean isUnderWay() {
+        return partition.repairing
+                || (image.hasLeader()
+                        && image.isReassigning()
+                        && !image.isMovedBy(Mover.BALANCER)
+                        && !image.isMovedBy(Mover.OPERATOR));
+    }
+
+    /** The brokers that shall have it next; empty if it is well or must wait. */
+    Optional<List<Integer>> plan(RepairSites sites) {
+        Optional<List<Integer>> target = Optional.empty();
+        if (!image.hasLeader()) {
+            obstacle = hasLeaving() ? RepairObstacle.NO_LEADER : null;
+        } else if (!image.isReassigning()) {
+            target = withMore(sites).or(this::withoutSurplus);
+        } else if (Moves.onlyAdds(image)) {
+            target = withoutLostTargets().or(() -> withoutUselessTargets(sites));
+        } else {
+            // The balancer's move is taken back when its target is gone (safety rule B7).
+            target = withoutLostTargets()
+                    .filter(original -> image.isMovedBy(Mover.BALANCER))
+                    .or(() -> aroundTheLost(sites));
+        }
+        partition.repairing = target.isPresent();
+        if (target.isPresent()) {
+            obstacle = null;
+        } else if (obstacle == null && hasLeaving() && waitsForAbsent()) {
+            obstacle = RepairObstacle.BROKERS_DOWN;
+        }
+        return target;
+    }
+
+    /** Healing spreads the preferred leaders when a partition grows, and when its first replica leaves. */
+    List<Integer> ordered(List<Integer> target, RepairSites sites) {
+        boolean grows = target.size() > image.replicas().size() && target.size() <= wanted;
+        boolean losesFirst = !target.contains(image.replicas().get(0));
+        return !image.isReassigning() && !image.pinned() && (grows || losesFirst)
+                ? sites.withLeader(image.replicas(), target)
+                : target;
+    }
+
+    /** A partition that only has to leave a decommissioned broker lacks nothing, so its copying may be throttled. */
+    Mover mover() {
+        if (image.isMovedBy(Mover.OPERATOR)) {
+            return Mover.OPERATOR;
+        }
+        boolean decommission =
+                image.isr().size() >= wanted && image.isr().stream().anyMatch(roster.drained::contains);
+        return decommission ? Mover.DECOMMISSION : Mover.HEALING;
+    }
+
+    private Optional<List<Integer>> withMore(RepairSites sites) {
+        List<Integer> kept = staying(image.replicas());
+        List<Integer> added = choose(sites, wanted - kept.size(), kept);
+        return added.isEmpty() ? Optional.empty() : Optional.of(joined(image.replicas(), added));
+    }
+
+    private List<Integer> choose(RepairSites sites, int count, List<Integer> neighbours) {
+        if (count <= 0) {
+            return List.of();
+        }
+        List<Integer> chosen = sites.choose(partition, count, neighbours, isUrgent());
+        obstacle = chosen.isEmpty() ? sites.obstacle(partition).orElse(null) : null;
+        return chosen;
+    }
+
+    /** A replica is not waited for on a broker that went away for good before it had it. */
+    private Optional<List<Integer>> withoutLostTargets() {
+        boolean waitsForLost = image.addingReplicas().stream().anyMatch(id -> !roster.isStaying(id));
+        return waitsForLost ? Optional.of(Moves.holders(image)) : Optional.empty();
+    }
+
+    /** Gives up a copy whose disk is full (safety rule B7), or that replaces a broker which is back. */
+    private Optional<List<Integer>> withoutUselessTargets(RepairSites sites) {
+        if (!image.isMovedBy(Mover.HEALING) && !image.isMovedBy(Mover.DECOMMISSION)) {
+            return Optional.empty();
+        }
+        List<Integer> holders = Moves.holders(image);
+        long live = staying(holders).stream()
+                .filter(id -> roster.image.liveBroker(id).isPresent())
+                .count();
+        List<Integer> useful = image.addingReplicas().stream()
+                .filter(id -> !holders.contains(id) && !sites.hasOverflown(partition, id, isUrgent()))
+                .limit(Math.max(0, wanted - live))
+                .toList();
+        List<Integer> target = image.replicas().stream()
+                .filter(id -> holders.contains(id) || useful.contains(id))
+                .toList();
+        return target.size() < image.replicas().size() ? Optional.of(target) : Optional.empty();
+    }
+
+    /**
+     * An operator's move does not wait for a broker that is gone for good, and what it has reached stays: in the place of the lost
+     * one a copy is kept that was to go, or another broker gets it.
+     */
+    private Optional<List<Integer>> aroundTheLost(RepairSites sites) {
+        List<Integer> target = Moves.target(image);
+        List<Integer> kept = staying(target);
+        int missing = target.size() - kept.size();
+        if (missing == 0) {
+            return Optional.empty();
+        }
+        List<Integer> reprieved = image.removingReplicas().stream()
+                .filter(id -> image.isr().contains(id) && roster.isStaying(id))
+                .limit(missing)
+                .toList();
+        List<Integer> present = joined(kept, reprieved);
+        List<Integer> around = joined(present, choose(sites, missing - reprieved.size(), present));
+        boolean enough = !around.isEmpty() && around.size() >= Math.min(target.size(), roster.possible);
+        return enough ? Optional.of(around) : Optional.empty();
+    }
+
+    private Optional<List<Integer>> withoutSurplus() {
+        List<Integer> kept = staying(image.replicas());
+        List<Integer> target;
+        if (hasLeaving()) {
+            if (kept.size() < Math.min(wanted, roster.possible)) {
+                // A broker that is away for the moment can take the copy when it is back.
+                return Optional.empty();
+            }
+            target = kept;
+        } else if (kept.size() > wanted) {
+            // The newest stands last; one that does not catch up goes in its place.
+            Integer surplus = kept.stream()
+                    .filter(id -> !image.isr().contains(id)
+                            && roster.absences.settled().contains(id))
+                    .findFirst()
+                    .orElse(kept.get(kept.size() - 1));
+            target = kept.stream().filter(id -> !id.equals(surplus)).toList();
+        } else {
+            return Optional.empty();
+        }
+        boolean allInSync = !target.isEmpty() && image.isr().containsAll(target);
+        return allInSync ? Optional.of(target) : Optional.empty();
+    }
+
+    private boolean waitsForAbsent() {
+        boolean lacksBroker = staying(image.replicas()).size() < wanted;
+        return roster.absences.away().stream()
+                .anyMatch(id -> !roster.isLeaving(id)
+                        && (lacksBroker || image.replicas().contains(id)));
+    }
+
+    private boolean hasLeaving() {
+        return image.replicas().stream().anyMatch(roster::isLeaving);
+    }
+
+    private List<Integer> staying(List<Integer> replicas) {
+        return replicas.stream().filter(roster::isStaying).toList();
+    }
+
+    private static List<Integer> joined(List<Integer> first, List<Integer> second) {
+        List<Integer> result = new ArrayList<>(first);
+        result.addAll(second);
+        return result;
+    }
+}

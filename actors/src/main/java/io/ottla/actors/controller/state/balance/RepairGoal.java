@@ -1,0 +1,141 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
+import io.ottla.actors.controller.state.partition.Moves;
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Gives every partition the copies that its topic asks for (safety rule R6): when a broker is lost, unregistered or decommissioned, and when
+ * brokers have joined that a clamped topic was waiting for (C7). It is planned before all other goals, in every mode and at every level.
+ */
+public final class RepairGoal {
+    /** The most partitions that get new replicas at once for each {@link Purpose}, so that the cluster keeps serving. */
+    public static final int MAX_AT_ONCE = 100;
+
+    /** The steps that begin now. */
+    final List<Repair> starting = new ArrayList<>();
+
+    /** For brokers with several directories, where the new replicas go. */
+    final Map<Integer, List<ReplicaDirectory>> directories = new HashMap<>();
+
+    /** The partitions that do not have the replicas they should, the most urgent first. */
+    final List<Patient> patients = new ArrayList<>();
+
+    private final Map<Purpose, Integer> running = new EnumMap<>(Purpose.class);
+
+    /** Why replicas are added. Each purpose has its own limit, so that slow growth never delays a repair. */
+    private enum Purpose {
+        /** Replaces a lost or drained replica. That one stays assigned meanwhile, so there are more than wanted. */
+        REPAIR,
+        /** Reaches the replication factor, after brokers have joined or an operator has raised it. */
+        GROWTH;
+
+        static Purpose of(PartitionModel partition, List<Integer> target) {
+            boolean adds = !Moves.original(partition.image).containsAll(target);
+            return adds && target.size() <= partition.topic.wantedReplicas(partition.image) ? GROWTH : REPAIR;
+        }
+    }
+
+    /** Plans all steps, and reserves their bytes in the model. */
+    RepairGoal(ClusterModel cluster, Absences absences) {
+        Roster roster = new Roster(cluster.image, absences);
+        for (PartitionModel partition : cluster.partitions) {
+            if (roster.needsLook(partition.topic, partition.image)) {
+                patients.add(new Patient(partition, roster));
+                if (Moves.onlyAdds(partition.image)) {
+                    takeSlot(Purpose.of(partition, partition.image.replicas()));
+                }
+            }
+        }
+        // Where room is scarce, it goes to these first.
+        patients.sort(Comparator.comparing(patient -> !patient.isUrgent()));
+        RepairSites sites = new RepairSites(cluster, roster);
+        patients.forEach(patient -> patient.plan(sites).ifPresent(target -> begin(patient, target, sites)));
+    }
+
+    /** Whether a round may find something to do. It costs much less than a round. */
+    static boolean hasWork(MetadataImage image, Absences absences) {
+        Roster roster = new Roster(image, absences);
+        return image.topics().all().stream()
+                .anyMatch(topic -> topic.partitions().stream().anyMatch(one -> roster.needsLook(topic, one)));
+    }
+
+    private void begin(Patient patient, List<Integer> target, RepairSites sites) {
+        PartitionModel partition = patient.partition;
+        PartitionImage image = partition.image;
+        // A running move is changed despite the limit: giving up its target may be what makes room.
+        if (!image.isReassigning() && !takeSlot(Purpose.of(partition, target))) {
+            return;
+        }
+        starting.add(new Repair(
+                partition.topic.id(),
+                image.partition(),
+                image.partitionEpoch(),
+                patient.ordered(target, sites),
+                patient.mover()));
+        for (ReplicaModel replica : partition.replicas) {
+            DirectoryModel directory = replica.directory;
+            if (directory != null
+                    && replica.broker.directories.size() > 1
+                    && !image.replicas().contains(replica.broker.id)) {
+                directories
+                        .computeIfAbsent(replica.broker.id, unused -> new ArrayList<>())
+                        .add(new ReplicaDirectory(partition.topic.name(), image.partition(), directory.load.path()));
+            }
+        }
+    }
+
+    private boolean takeSlot(Purpose purpose) {
+        return running.merge(purpose, 1, Integer::sum) <= MAX_AT_ONCE;
+    }
+
+    /** Who stays in the cluster, and who does not. */
+    static final class Roster {
+        final MetadataImage image;
+        final Absences absences;
+        final Set<Integer> drained;
+
+        /** How many brokers can have replicas, those counted that are away. */
+        final int possible;
+
+        private final boolean allStay;
+
+        Roster(MetadataImage image, Absences absences) {
+            this.image = image;
+            this.absences = absences;
+            drained = DrainedBrokers.of(image);
+            possible = (int) image.brokers().keySet().stream()
+                    .filter(id -> !drained.contains(id))
+                    .count();
+            allStay = drained.isEmpty() && absences.lost().isEmpty();
+        }
+
+        boolean isStaying(int id) {
+            return !isLeaving(id) && !absences.lost().contains(id);
+        }
+
+        boolean isLeaving(int id) {
+            return drained.contains(id) || !image.brokers().containsKey(id);
+        }
+
+        boolean needsLook(TopicImage topic, PartitionImage partition) {
+            List<Integer> replicas = partition.replicas();
+            if (partition.isReassigning() || replicas.size() != Math.min(topic.wantedReplicas(partition), possible)) {
+                return true;
+            }
+            // A replica that is in sync is on a registered broker.
+            return !(allStay && partition.isr().size() == replicas.size())
+                    && !replicas.stream().allMatch(this::isStaying);
+        }
+    }
+}

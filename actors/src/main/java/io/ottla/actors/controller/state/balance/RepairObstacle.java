@@ -1,0 +1,13 @@
+package io.ottla.actors.controller.state.balance;
+
+/** What keeps a partition from getting its replicas until an operator acts. */
+enum RepairObstacle {
+    /** A replica has to leave, and there is no leader to copy from. */
+    NO_LEADER,
+    /** A replica has to leave, and the brokers that would have the partition are down. */
+    BROKERS_DOWN,
+    /** The other brokers have only directories that are cordoned or failed, or that do not answer. */
+    NO_DIRECTORY,
+    /** The copy fits on no other broker. */
+    NO_ROOM
+}

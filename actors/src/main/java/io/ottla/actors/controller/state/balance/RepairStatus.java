@@ -1,0 +1,117 @@
+package io.ottla.actors.controller.state.balance;
+
+import io.ottla.actors.controller.BalanceStatus.Decommission;
+import io.ottla.actors.metadata.DrainedBrokers;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Tells people how repairs and decommissions stand, and what they can do where one is stuck. */
+record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences, KnownVotes votes) {
+    private static final int NAMED = 3;
+
+    /** Why partitions stay without their replicas. A decommission tells of its own. */
+    List<String> unmet() {
+        Set<Integer> drained = DrainedBrokers.of(cluster.image);
+        List<String> unmet = new ArrayList<>();
+        if (!absences.awaited().isEmpty()) {
+            unmet.add(
+                    "replacing replicas is paused, because half of the brokers are gone and the network may be to blame:"
+                            + " start brokers " + absences.awaited()
+                            + ", or take those that will not come again out of the"
+                            + " cluster with 'ottla cluster decommission ID'");
+        }
+        unmet.addAll(obstacles(repairs.patients.stream()
+                .filter(patient -> patient.partition.image.replicas().stream().noneMatch(drained::contains))
+                .toList()));
+        return unmet;
+    }
+
+    /** Those of the registered brokers, by id. */
+    List<Decommission> decommissions() {
+        return new TreeSet<>(DrainedBrokers.of(cluster.image))
+                .stream()
+                        .filter(cluster.image.brokers()::containsKey)
+                        .map(this::decommission)
+                        .toList();
+    }
+
+    private Decommission decommission(int broker) {
+        List<Patient> held = repairs.patients.stream()
+                .filter(patient -> patient.partition.image.replicas().contains(broker))
+                .toList();
+        long bytes = held.stream()
+                .mapToLong(patient -> Math.max(0, patient.partition.bytes - patient.partition.copiedBytes))
+                .sum();
+        DecommissionCheck check = new DecommissionCheck(cluster.image, votes, broker);
+        List<String> obstacles = new ArrayList<>(obstacles(held));
+        check.lastBroker().or(check::lostMajority).ifPresent(obstacles::add);
+        boolean hasVote = votes.voters().contains(broker);
+        if (held.isEmpty() && !hasVote) {
+            return new Decommission(broker, Decommission.EMPTY, 0, 0, false, afterEmptying(broker));
+        }
+        boolean moves = obstacles.isEmpty()
+                || held.stream().anyMatch(patient -> patient.obstacle == null && patient.isUnderWay());
+        return new Decommission(
+                broker,
+                moves ? Decommission.MOVING : Decommission.STUCK,
+                held.size(),
+                bytes,
+                hasVote,
+                String.join("; ", obstacles));
+    }
+
+    private String afterEmptying(int broker) {
+        long reduced = cluster.partitions.stream()
+                .filter(one -> one.image.replicas().size() < one.topic.wantedReplicas(one.image))
+                .count();
+        return (reduced == 0 ? "" : "partitions with fewer replicas than their topics ask for: " + reduced + "; ")
+                + "stop the node and run 'ottla cluster decommission " + broker + "' again, or keep it with --undo";
+    }
+
+    private List<String> obstacles(List<Patient> patients) {
+        List<String> words = new ArrayList<>();
+        for (RepairObstacle obstacle : RepairObstacle.values()) {
+            List<String> names = patients.stream()
+                    .filter(patient -> patient.obstacle == obstacle)
+                    .map(patient -> patient.partition.name())
+                    .toList();
+            named(names).ifPresent(some -> words.add(why(obstacle, some)));
+        }
+        return words;
+    }
+
+    private String why(RepairObstacle obstacle, String partitions) {
+        return switch (obstacle) {
+            case NO_LEADER ->
+                "there is no leader to copy " + partitions + " from: start the nodes that have the records, run"
+                        + " 'ottla partition elect --unclean', or delete the topic";
+            case BROKERS_DOWN ->
+                "too few brokers are running to move " + partitions + ": start brokers " + awayAndStaying()
+                        + ", add a broker, or remove them too with 'ottla cluster decommission ID'";
+            case NO_DIRECTORY ->
+                "no broker takes " + partitions + ", because their log directories are cordoned, have failed or do"
+                        + " not answer: mend or uncordon one, or add a broker";
+            case NO_ROOM ->
+                "no disk has room for " + partitions + " below " + cluster.settings.highPercent()
+                        + " %: free some space, add a broker, or raise " + BalanceSettings.HIGH_PERCENT;
+        };
+    }
+
+    private Set<Integer> awayAndStaying() {
+        Set<Integer> away = new TreeSet<>(absences.away());
+        away.removeAll(DrainedBrokers.of(cluster.image));
+        return away;
+    }
+
+    /** Such as "a-0, a-1, b-0 and 4 more"; empty for none. */
+    static Optional<String> named(Collection<String> partitions) {
+        String first = partitions.stream().limit(NAMED).collect(Collectors.joining(", "));
+        return Optional.of(partitions.size() > NAMED ? first + " and " + (partitions.size() - NAMED) + " more" : first)
+                .filter(words -> !words.isEmpty());
+    }
+}

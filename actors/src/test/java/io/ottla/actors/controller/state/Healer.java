@@ -1,0 +1,55 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.BalanceStatus;
+import io.ottla.actors.controller.state.balance.BalanceSettings;
+import io.ottla.actors.controller.state.balance.Balancer;
+import io.ottla.actors.controller.state.balance.KnownVotes;
+import io.ottla.actors.controller.state.balance.Round;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+
+/** The planner of one controller over brokers that report no disks, so that only repairs move replicas. */
+public final class Healer {
+    private static final BalanceSettings OFF =
+            new BalanceSettings(BalanceSettings.Mode.OFF, 0, 1, 1, 0, 80, 70, List.of(), false, 0);
+
+    private final Balancer balancer = new Balancer();
+    private final long healAfterMs;
+    private BalanceStatus status;
+    private boolean busy = true;
+
+    /** A broker is lost after this time. */
+    public Healer(long healAfterMs) {
+        this.healAfterMs = healAfterMs;
+    }
+
+    /** Plans if a round is due, as the controller does once a second. */
+    public BalanceDecisions.Rebalance look(MetadataImage image, Set<Integer> answering, long nowMs) {
+        boolean due = balancer.observe(image, answering, KnownVotes.NONE, healAfterMs, nowMs);
+        if (!due && !busy) {
+            return null;
+        }
+        Round round = balancer.round(image, List.of(), image.brokers().keySet(), OFF, nowMs);
+        busy = round.busy();
+        status = round.status();
+        return new BalanceDecisions.Rebalance(round.orders(), moves -> {});
+    }
+
+    /** The events of one look, by default rules. */
+    List<MetadataEvent> tend(MetadataImage image, Set<Integer> answering, long nowMs) {
+        return tend(new ControllerDecisions(new ControllerDefaults(1, 3, 100), new Random(1)), image, answering, nowMs);
+    }
+
+    List<MetadataEvent> tend(ControllerDecisions writer, MetadataImage image, Set<Integer> answering, long nowMs) {
+        BalanceDecisions.Rebalance orders = look(image, answering, nowMs);
+        return orders == null ? List.of() : writer.decide(image, orders).events();
+    }
+
+    /** That of the last round. */
+    BalanceStatus status() {
+        return status;
+    }
+}
