@@ -1,8 +1,8 @@
 /*
  * Makes a node's disk fail below the JVM. The class FaultyDisk compiles this library and preloads it.
  *
- * FAULTY_DISK names a folder. Each line of its file "rules" is "FAULT MILLISECONDS PREFIX", and applies to the paths that
- * begin with the prefix. The library creates "struck" there when a rule has met a call.
+ * FAULTY_DISK names a folder. Each line of its file "rules" is "FAULT NUMBER PREFIX", and applies to the paths that
+ * begin with the prefix. The number is the milliseconds of SLOW, or the KiB of CAPACITY, whose prefix is a folder. The library creates "struck" there when a rule has met a call.
  *
  * Each file also gets an attribute with the length that an fsync has made durable. A power failure cuts the file there.
  */
@@ -10,6 +10,7 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ftw.h>
 #include <limits.h>
 #include <pthread.h>
 #include <stdarg.h>
@@ -48,7 +49,10 @@ __attribute__((constructor)) static void begin(void) {
 
 static bool has_rules(void) { return access(rules_path, F_OK) == 0; }
 
-/* The milliseconds of the rule for this fault and path, or -1. System calls keep the library from calling itself. */
+/* The prefix of the rule that this thread found last. */
+static __thread char ruled[PATH_MAX];
+
+/* The number of the rule for this fault and path, or -1. System calls keep the library from calling itself. */
 static int rule(const char *fault, const char *path) {
     char text[8192], name[32], *rest;
     int fd = syscall(SYS_openat, AT_FDCWD, rules_path, O_RDONLY | O_CLOEXEC), ms, prefix;
@@ -60,6 +64,7 @@ static int rule(const char *fault, const char *path) {
         if (sscanf(line, "%31s %d %n", name, &ms, &prefix) == 2 && strcmp(name, fault) == 0
                 && strncmp(path, line + prefix, strlen(line + prefix)) == 0) {
             mknod(struck_path, S_IFREG | 0644, 0);
+            snprintf(ruled, sizeof ruled, "%s", line + prefix);
             return ms;
         }
     }
@@ -78,6 +83,27 @@ static bool is_cached(const char *path) {
             ? file.st_mtim.tv_sec > started.tv_sec : file.st_mtim.tv_nsec >= started.tv_nsec);
 }
 
+static __thread long long walked;
+
+static int add_size(const char *path, const struct stat *file, int kind, struct FTW *place) {
+    walked += kind == FTW_F ? file->st_size : 0;
+    return 0;
+}
+
+/* The bytes that the files in the folder of the last rule leave of its capacity. They are counted at most every 20 ms. */
+static long long room(int kib) {
+    static long long used, counted_ms;
+    struct timespec now;
+    clock_gettime(CLOCK_MONOTONIC, &now);
+    long long now_ms = now.tv_sec * 1000LL + now.tv_nsec / 1000000;
+    if (now_ms - counted_ms >= 20) {
+        counted_ms = now_ms;
+        walked = 0;
+        if (nftw(ruled, add_size, 8, FTW_PHYS) == 0) used = walked;
+    }
+    return kib * 1024LL > used ? kib * 1024LL - used : 0;
+}
+
 /* Waits as the rules say. Returns true, with errno set, if the call must fail. */
 static bool fails_at(const char *path, enum access access) {
     if (!has_rules()) return false;
@@ -88,6 +114,8 @@ static bool fails_at(const char *path, enum access access) {
     }
     if (rule(access == READ ? "READS_FAIL" : "WRITES_FAIL", path) >= 0) return errno = EIO, true;
     if (access == GROW && rule("FULL", path) >= 0) return errno = ENOSPC, true;
+    int kib = access == GROW ? rule("CAPACITY", path) : -1;
+    if (kib >= 0 && room(kib) == 0) return errno = ENOSPC, true;
     return false;
 }
 
@@ -188,5 +216,10 @@ int mkdir(const char *path, mode_t mode) {
 int statvfs64(const char *path, struct statvfs64 *volume) {
     int result = REAL(statvfs64)(path, volume);
     if (result == 0 && rule("FULL", path) >= 0) volume->f_bfree = volume->f_bavail = 0;
+    int kib = result == 0 ? rule("CAPACITY", path) : -1;
+    if (kib >= 0) {
+        volume->f_blocks = kib * 1024LL / volume->f_frsize;
+        volume->f_bfree = volume->f_bavail = room(kib) / volume->f_frsize;
+    }
     return result;
 }

@@ -40,6 +40,8 @@ enum Act {
     DECOMMISSION_AND_UNDO(scripted(SizeActs::decommissionAndUndo), Need.PLAINTEXT),
     SHRINK_AND_GROW(scripted(SizeActs::shrinkAndGrow), Need.PLAINTEXT),
     GROW_AND_SHRINK(scripted(SizeActs::growAndShrink), Need.PLAINTEXT),
+    DECOMMISSION_BESIDE_FAULT(scripted(SizeActs::decommissionBesideFault), Need.PLAINTEXT),
+    LOSE_RACK(scripted(SizeActs::loseRack), Need.PLAINTEXT),
 
     CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),
     CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
@@ -59,6 +61,7 @@ enum Act {
     FAIL_SEGMENT(scripted(DiskActs::failSegment), Need.DISKS),
     FAIL_JOURNAL(scripted(DiskActs::failJournal), Need.DISKS),
     FILL_DISK(lasting(DiskActs::fill), Need.DISKS),
+    FILL_ALL_DISKS(scripted(FullDiskActs::fillAll), Need.DISKS, Need.PLAINTEXT),
     SLOW_DISK(lasting(DiskActs::slowDown), Need.DISKS),
     POWER_OFF(lasting(PowerActs::one), Need.DISKS),
     POWER_OFF_AND_KILL(scripted(PowerActs::oneAndKillOthers), Need.DISKS),

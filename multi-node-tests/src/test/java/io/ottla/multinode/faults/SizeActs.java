@@ -39,16 +39,83 @@ final class SizeActs {
 
     /** A further node joins and takes the replicas of another. That one is kept after all, and the new one leaves. */
     static void growAndShrink(Scene scene, int relieved) {
+        int added = addBeside(scene, relieved);
+        drain(scene, relieved, added);
+        scene.awaitWarning(withAdded(scene), "placement");
+        assertThat(scene.cluster().voters()).doesNotContain(relieved);
+        undo(scene, relieved);
+        scene.awaitWhole(withAdded(scene));
+        removeAdded(scene);
+    }
+
+    /** A wrong digit is refused while a voter is down. Then a node leaves while another is killed and comes back. */
+    static void decommissionBesideFault(Scene scene, int leaving) {
+        int failing = scene.anyOf(scene.others(leaving));
+        if (scene.nodes().size() == 3) {
+            scene.kill(failing);
+            scene.goOnWithout(failing);
+            assertThat(Ottla.at(scene.node(leaving).bootstrap(), "cluster", "decommission", String.valueOf(leaving))
+                            .run()
+                            .err())
+                    .contains("would lose its majority", "[" + failing + "] are down");
+            scene.start(failing);
+            scene.awaitWhole();
+        }
+        int added = addBeside(scene, leaving);
+        scene.awaitWhole(withAdded(scene));
+        scene.note("begin to decommission " + leaving);
+        Ottla.at(scene.node(added).bootstrap(), "setting", "set", "ottla.decommission.brokers=" + leaving)
+                .output();
+        scene.kill(failing);
+        scene.start(failing);
+        drain(scene, leaving, added);
+        undo(scene, leaving);
+        removeAdded(scene);
+    }
+
+    /** A decommission that is undone has left two votes in one rack. They spread again by themselves, and then that rack fails. */
+    static void loseRack(Scene scene, int victim) {
+        int added = addBeside(scene, victim);
+        List<Integer> all = withAdded(scene);
+        List<Integer> rack = all.stream()
+                .filter(node -> node == added || Stage.rack(node).equals(Stage.rack(victim)))
+                .toList();
+        List<Integer> rest = all.stream().filter(node -> !rack.contains(node)).toList();
+        int away = rest.contains(3) ? 3 : scene.anyOf(rest);
+        drain(scene, away, added);
+        undo(scene, away);
+        scene.note("spread the replicas");
+        Ottla.at(scene.node(added).bootstrap(), "cluster", "balance", "--execute")
+                .output();
+        scene.awaitWhole(all);
+
+        rack.forEach(scene::kill);
+        scene.cluster().awaitAgreement(rest.toArray(Integer[]::new));
+        scene.watch().awaitProgress();
+        scene.start(rack);
+        scene.awaitWhole(all);
+        removeAdded(scene);
+    }
+
+    /** Starts a further node in the rack of this one, and returns its id. */
+    private static int addBeside(Scene scene, int neighbour) {
         int added = scene.nodes().size() + 1;
         scene.note("add " + added);
         // Left to itself the cluster may hand out a higher id, because its oldest member remembers that of an earlier
         // round.
-        scene.cluster().join(scene.stage().vacant().getFirst(), own -> own.with("node.id", String.valueOf(added)));
-        drain(scene, relieved, added);
-        scene.awaitWhole(IntStream.rangeClosed(1, added).boxed().toList());
-        assertThat(scene.cluster().voters()).doesNotContain(relieved);
-        undo(scene, relieved);
-        remove(scene, added, scene.nodes());
+        scene.cluster()
+                .join(
+                        scene.stage().vacant().getFirst(),
+                        own -> own.with("node.id", String.valueOf(added)).with("broker.rack", Stage.rack(neighbour)));
+        return added;
+    }
+
+    private static List<Integer> withAdded(Scene scene) {
+        return IntStream.rangeClosed(1, scene.nodes().size() + 1).boxed().toList();
+    }
+
+    private static void removeAdded(Scene scene) {
+        remove(scene, scene.nodes().size() + 1, scene.nodes());
         scene.cluster().dismissLast();
     }
 

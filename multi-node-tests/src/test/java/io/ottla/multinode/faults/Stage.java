@@ -82,11 +82,16 @@ final class Stage implements AutoCloseable {
         cluster = Optional.of(ClusterOfProcesses.start(
                 sites.subList(0, nodes.size()),
                 secured ? security.secure(settings) : settings,
-                (node, same) -> disks.isPresent() ? disk(node).under(same) : same));
+                (node, same) -> (disks.isPresent() ? disk(node).under(same) : same).with("broker.rack", rack(node))));
         if (secured) {
             lacks.add(Act.Need.PLAINTEXT);
             security.admitClients(cluster());
         }
+    }
+
+    /** One of three. */
+    static String rack(int node) {
+        return "rack-" + node % 3;
     }
 
     boolean has(Act.Need need) {

@@ -83,6 +83,11 @@ public final class FaultyDisk {
         rules("SLOW " + delay.toMillis() + " " + prefix + "\n");
     }
 
+    /** Makes a folder a disk of this size. */
+    public void limit(Path data, long bytes) {
+        rules("CAPACITY " + bytes / 1_024 + " " + data + "\n");
+    }
+
     /** Whether the present fault has met a call of the node. */
     public boolean hasStruck() {
         return Files.exists(folder.resolve("struck"));
