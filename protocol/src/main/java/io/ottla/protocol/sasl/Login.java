@@ -16,6 +16,10 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  */
 public record Login(
         KafkaPrincipal principal, long expiresAtMs, Optional<String> tokenId, Optional<Set<String>> groups) {
+    public Login {
+        groups = groups.map(SharedGroups::of);
+    }
+
     /** The expiry of a password or an unlimited session. */
     public static final long NEVER = Long.MAX_VALUE;
 
