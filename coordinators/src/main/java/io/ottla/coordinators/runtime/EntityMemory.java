@@ -81,7 +81,7 @@ public final class EntityMemory implements WarningSource {
             refusals.warn(
                     System.nanoTime(),
                     "groups and transactional ids fill their third of the heap, so " + entity.id()
-                            + " cannot begin or grow: delete unused groups, or raise the heap in OTTLA_HEAP_OPTS");
+                            + " cannot begin or grow: delete unused groups, lower transactional.id.expiration.ms, or raise the heap in OTTLA_HEAP_OPTS");
             return false;
         }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the heap for groups and transactional ids (safety rules X1 and X3). Anybody takes from the first three quarters. The last one is
- * for the small entities of principals who have few. Not thread-safe.
+ * for principals who hold little, and for the small entities of those who have few. Not thread-safe.
  */
 public final class EntityBudget {
     private static final int SMALL_BYTES = 64 << 10;
@@ -48,11 +48,12 @@ public final class EntityBudget {
         Held held = byOwner.getOrDefault(entity.owner(), Held.NOTHING);
         boolean hasFew =
                 entity.bytes() + moreBytes <= SMALL_BYTES && (held.smallBytes() + moreBytes) * FREE_FOR_EACH <= free;
+        boolean hasLittle = (held.bytes() + moreBytes) * FREE_FOR_EACH <= free;
         // Running applications replace their members. The user who has filled the memory stops sooner.
         boolean goesOn = entity.bytes() > 0
                 && moreBytes <= ORDINARY_GROWTH_BYTES
                 && free >= (held.bytes() > limitBytes / 4 ? limitBytes / 8 : 0);
-        return free >= limitBytes / 4 || hasFew || goesOn;
+        return free >= limitBytes / 4 || hasLittle || hasFew || goesOn;
     }
 
     /** An entity has changed its size or got an owner. */

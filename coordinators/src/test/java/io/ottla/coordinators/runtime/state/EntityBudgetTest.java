@@ -19,8 +19,8 @@ class EntityBudgetTest {
         assertThat(fill(ALICE, SMALL)).isEqualTo(37_500);
 
         assertThat(budget.usedPercent()).isEqualTo(75);
-        assertThat(fill(BOB, LARGE)).isZero();
-        assertThat(fill(BOB, SMALL)).isEqualTo(1_388);
+        assertThat(fill(BOB, LARGE)).isEqualTo(2);
+        assertThat(fill(BOB, SMALL)).isEqualTo(1_277);
         assertThat(budget.largestOwner()).contains(ALICE);
     }
 
@@ -38,7 +38,7 @@ class EntityBudgetTest {
         Use alices = new Use(ALICE, 80_000_000);
         budget.change(Use.NONE, alices);
         assertThat(budget.admits(alices, SMALL)).isTrue();
-        assertThat(budget.admits(bobs, LARGE)).isFalse();
+        assertThat(budget.admits(bobs, 2 * LARGE)).isFalse();
 
         budget.change(Use.NONE, new Use(ALICE, 7_000_000));
         assertThat(budget.admits(alices, SMALL)).isFalse();
@@ -49,7 +49,7 @@ class EntityBudgetTest {
     void whatWasLoadedCountsAndBelongsToItsFirstUser() {
         Use loaded = new Use(null, 80_000_000);
         budget.change(Use.NONE, loaded);
-        assertThat(budget.admits(new Use(BOB, 0), LARGE)).isFalse();
+        assertThat(budget.admits(new Use(BOB, 0), 3 * LARGE)).isFalse();
         assertThat(budget.largestOwner()).isEmpty();
 
         Use owned = new Use(ALICE, loaded.bytes());
