@@ -40,6 +40,11 @@ groups:
         expr: kafka_log_logmanager_offlinelogdirectorycount{job="ottla"} > 0
         labels: {severity: critical}
         annotations: {summary: 'A log directory of {{ $labels.instance }} failed'}
+      - alert: OttlaDiskFull
+        expr: ottla_warnings{job="ottla",kind="full_disk"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: 'A disk of {{ $labels.instance }} is full and refuses records'}
       # Tiered topics keep a disk at 75 %, and the balancer acts at 80 %.
       - alert: OttlaDiskFillsUp
         expr: |

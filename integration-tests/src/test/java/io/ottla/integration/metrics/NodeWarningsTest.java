@@ -191,8 +191,7 @@ class NodeWarningsTest {
 
         // Lag has a series only while a group has committed offsets.
         assertThat(selectors)
-                .filteredOn(
-                        selector -> !selector.equals("kafka_consumergroup_lag_sum") && !selector.contains("placement"))
+                .filteredOn(selector -> !selector.equals("kafka_consumergroup_lag_sum"))
                 .isNotEmpty()
                 .allSatisfy(selector -> assertThat(series).as(selector).anyMatch(line -> line.startsWith(selector)));
         assertThat(find("(?m)^\\| `(\\w+)` \\|.*\\| `Ottla\\w+` \\|$", "monitoring.md"))
