@@ -16,8 +16,8 @@ public record MetadataRoom(long heapBytes) {
     /** Takes everything. */
     public static final MetadataRoom UNLIMITED = new MetadataRoom(Long.MAX_VALUE);
 
-    /** About twice what an empty replica takes. */
-    private static final int REPLICA_BYTES = 12 << 10;
+    /** A replica with records takes about 8 KiB. All of them get a third of the heap. */
+    private static final int REPLICA_BYTES = 24 << 10;
 
     private static final int SETTINGS_DIVISOR = 64;
     private static final int SETTING_BYTES = 100;

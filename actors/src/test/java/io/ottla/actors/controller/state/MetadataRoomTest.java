@@ -29,14 +29,14 @@ class MetadataRoomTest {
                 new Random(1));
         MetadataImage image = Clusters.with(Clusters.of(2), "orders", 2, List.of(List.of(1, 2)));
 
-        assertThat(topics.grow(image, new MorePartitions("orders", 1_024, List.of()))
+        assertThat(topics.grow(image, new MorePartitions("orders", 512, List.of()))
                         .answer()
                         .error())
                 .isEqualTo(Errors.NONE);
-        assertThat(topics.grow(image, new MorePartitions("orders", 1_025, List.of()))
+        assertThat(topics.grow(image, new MorePartitions("orders", 513, List.of()))
                         .answer()
                         .message())
-                .contains("more than 1024 replicas each");
+                .contains("more than 512 replicas each");
         assertThat(topics.create(image, topic("wide")).answer().error()).isEqualTo(Errors.POLICY_VIOLATION);
         assertThat(topics.create(image, topic("__consumer_offsets")).answer().error())
                 .isEqualTo(Errors.NONE);

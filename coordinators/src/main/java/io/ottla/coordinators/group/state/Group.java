@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One group: its members and its committed offsets. Decides commands, and changes what is durable only by {@link #replay replaying}
@@ -126,7 +128,7 @@ public final class Group implements Entity {
         for (Member member : classic.members.all()) {
             bytes += names(member.id, member.clientId, member.instanceId)
                     + bytes(member.protocols)
-                    + member.assignment.get().length;
+                    + length(member.assignment);
         }
         for (String pendingId : classic.members.pending.keySet()) {
             bytes += MEMBER_BYTES + pendingId.length();
@@ -138,6 +140,11 @@ public final class Group implements Entity {
     public long growth(CoordinatorCommand command) {
         if (command instanceof GroupCommand.CommitOffsets commit) {
             return commit.offsets().stream().mapToLong(offsets::growth).sum();
+        }
+        if (command instanceof GroupCommand.Sync sync) {
+            return classic.members.all().stream()
+                    .mapToLong(member -> length(sync.assignments().get(member.id)) - length(member.assignment))
+                    .sum();
         }
         long more = 0;
         if (command instanceof GroupCommand.Join join) {
@@ -156,6 +163,10 @@ public final class Group implements Entity {
     @Override
     public long growth(List<CoordinatorRecord> records) {
         return sizes.growth(records);
+    }
+
+    private static long length(@Nullable Bytes assignment) {
+        return assignment == null ? 0 : assignment.get().length;
     }
 
     private static long names(String memberId, String clientId, Optional<String> instanceId) {

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class MemberSizes {
     private static final int NAME_BYTES = 100;
 
-    /** A member's target is held again as its assignment, and in an index. */
     private static final int TOPIC_BYTES = 400;
 
-    private static final int PARTITION_BYTES = 20;
+    /** A member's target is held again as its assignment, and in an index. */
+    private static final int PARTITION_BYTES = 150;
+
     private static final int TASK_BYTES = 400;
 
     /** The share coordinators hold a state for each, on any node. The group's user pays for it here. */

@@ -28,6 +28,23 @@ class ClassicGroupJoinTest {
     }
 
     @Test
+    void theAssignmentsOfASyncCountForTheHeapBeforeTheyAreKept() {
+        String leader = group.newcomer().id();
+        Map<String, Bytes> assignments = Map.of(leader, Bytes.wrap(new byte[900_000]));
+
+        assertThat(group.group.growth(new GroupCommand.Sync(
+                        TestGroup.ID,
+                        leader,
+                        Optional.empty(),
+                        1,
+                        Optional.empty(),
+                        Optional.empty(),
+                        assignments,
+                        new Asked<>())))
+                .isEqualTo(900_000);
+    }
+
+    @Test
     void handsOutAnIdBeforeItLetsAMemberIn() {
         JoinResult first = group.join("").get();
 

@@ -3,6 +3,7 @@ package io.ottla.coordinators.group.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.coordinators.group.state.assignor.PartitionSet;
+import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.group.state.share.StatePartitions;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
@@ -25,6 +26,15 @@ class MemberSizesTest {
 
         sizes.replay(new ShareRecord.States("workers", Optional.empty()));
         assertThat(sizes.bytes()).isZero();
+    }
+
+    @Test
+    void aConsumerPaysForEachPartitionOfItsTarget() {
+        PartitionSet target =
+                TestGroup.partitions("orders", IntStream.range(0, 2_000).toArray());
+
+        assertThat(sizes.growth(List.of(new ConsumerRecord.MemberTargeted("billing", "one", target))))
+                .isGreaterThan(300_000);
     }
 
     private static CoordinatorRecord states(int count) {
