@@ -26,6 +26,7 @@ public record TokenRules(
     /** The groups travel in a header between nodes, and every connection keeps them. Entra ID's 200 ids need 7,400. */
     static final int MAX_GROUPS_CHARS = 8_000;
 
+    private static final Set<String> REFRESH_TYPES = Set.of("Refresh", "Offline");
     private static final String GROUPS_CLAIM = "ottla.token.groups.claim";
 
     /** The token is genuine, but logs nobody in. The message is for the log and quotes no claim's value. */
@@ -59,6 +60,9 @@ public record TokenRules(
     public Identity identify(JwtClaims claims, String defaultClaim, Collection<String> audiences) throws Refusal {
         if (claims.getClaimValue("events") instanceof Map) {
             throw new Refusal("the token reports an event, such as a logout, and is no credential");
+        }
+        if (claims.getClaimValue("typ") instanceof String type && REFRESH_TYPES.contains(type)) {
+            throw new Refusal("the token is a refresh token, and is no credential");
         }
         if (isIdToken(claims) && isOfAnotherClient(claims, audiences)) {
             throw new Refusal("the token is an ID token that was issued to another client (azp)");

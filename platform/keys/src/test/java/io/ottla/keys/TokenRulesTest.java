@@ -56,6 +56,8 @@ class TokenRulesTest {
                 "'login':7 | lacks the claim login",
                 "'login':'a','realm.roles':[7] | no list of texts",
                 "'login':'a','events':{'logout':{}} | no credential",
+                "'login':'a','typ':'Refresh' | a refresh token",
+                "'login':'a','typ':'Offline' | a refresh token",
                 "'login':'a','azp':'bank','nonce':'n' | another client",
                 "'login':'a','azp':'bank','at_hash':'h' | another client",
                 "'login':'a','azp':'bank','typ':'ID' | another client"
