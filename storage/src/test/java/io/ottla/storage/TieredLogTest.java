@@ -92,6 +92,20 @@ class TieredLogTest extends LogFixture {
         return ((AppendResult.Appended) log.appendAsLeader(numbered(offset), AppendContext.client(3, NOW))).duplicate();
     }
 
+    @Test
+    void onlyLocalSegmentsThatTheStoreHasCountAsStored() {
+        assertThat(log.view().storedBytes()).isZero();
+
+        log.tiering().attach(stored(0, 20));
+        long all = log.view().sizeInBytes();
+        long stored = log.view().storedBytes();
+        assertThat(stored).isPositive();
+
+        trim(20);
+        assertThat(log.view().sizeInBytes()).isEqualTo(all - stored);
+        assertThat(log.view().storedBytes()).isZero();
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {0, 10})
     void aLostSegmentIsAHoleUntilTheStoreHasIt(long lost) throws IOException {

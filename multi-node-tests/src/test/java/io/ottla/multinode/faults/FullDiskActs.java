@@ -71,7 +71,7 @@ final class FullDiskActs {
         List<String> words = List.of(
                         List.of("topic", "delete", topic, "--yes"),
                         List.of("topic", "delete-records", topic, "--all", "--yes"),
-                        List.of("topic", "alter", topic, "--config", "retention.ms=1", "--yes"))
+                        List.of("topic", "alter", topic, "--config", "retention.ms=1"))
                 .get(way);
         scene.note(String.join(" ", words));
         Ottla.at(scene.cluster().bootstrap(), words.toArray(String[]::new)).output();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 record Plan(int nodes, List<Chapter> chapters, String command) {
     /** CI has time for one act of each family. */
     private static final String SHORT_ACTS =
-            "fill-disk,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
+            "fill-all-disks,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
 
     private static final String ACTS_ON_PARTS =
             Form.of("power-off-all", "kill,pause,replace-disk,kill@controller,kill-all,power-off-all");
