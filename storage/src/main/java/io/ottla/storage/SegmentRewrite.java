@@ -6,6 +6,7 @@ import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.TransactionTracker;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
@@ -100,6 +101,9 @@ final class SegmentRewrite {
     private void write(Segment out) throws IOException {
         kept.flip();
         pace.moved(kept.remaining());
+        if (context.options().keepsReserve() && !context.reserve().admits(kept.remaining(), true)) {
+            throw new IOException(DiskErrors.NO_SPACE_LEFT + ", beside the journal's reserve");
+        }
         out.write(kept);
         out.written(kept, config.indexIntervalBytes(), out.writtenMs());
         kept.clear();

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.compaction.CompactionOptions;
+import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.producer.ProducerMemory;
 import io.ottla.storage.simulated.InMemoryDisk;
+import java.util.LongSummaryStatistics;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -84,6 +88,27 @@ class DiskReserveTest {
         reopen();
 
         assertThat(free()).isGreaterThanOrEqualTo(CAPACITY / 64);
+    }
+
+    @Test
+    void aCompactionThatDoesNotFitLeavesTheJournalItsQuarter() {
+        LogConfig config = LogConfig.builder()
+                .segmentBytes(1 << 20)
+                .cleanupPolicy(Set.of(CleanupPolicy.COMPACT))
+                .build();
+        PartitionLog table = directory.openLog(new TopicPartition("table", 0), Fixture.TOPIC_ID, config, NOW);
+        for (int key = 0; key < 1_500; key++) {
+            CompactionRig.put(table, "key-" + key, VALUE);
+        }
+        fill(log("orders"));
+        LongSummaryStatistics free = new LongSummaryStatistics();
+
+        LogCompaction compaction = table.startCompaction(NOW);
+        compaction.run(
+                new CompactionOptions(1 << 20, 0.9, 4_096), moved -> free.accept(free()), CompactionRig.ownerOf(table));
+
+        assertThat(compaction.foundDiskFull()).isTrue();
+        assertThat(free.getMin()).isGreaterThan(RESERVE / 5);
     }
 
     private static void fill(PartitionLog log) {

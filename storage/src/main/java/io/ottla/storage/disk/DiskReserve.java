@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the room that a node needs to free space on a full disk (safety rule R13): for the metadata journal, checkpoints, rolls and deletions.
- * Users' records stop before the reserve. Markers and the records of the cluster's services may use three quarters of it.
+ * Users' records stop before the reserve. Markers, compaction and the records of the cluster's services may use three quarters of it.
  *
  * <p>Other programs may fill the disk too. For that case a file holds some blocks, which it gives up when they are the last. Thread-safe.
  */
