@@ -83,7 +83,8 @@ class HiddenByAclsTest {
                 .contains("of topics that you may not describe")
                 .doesNotContain("secret");
         assertThat(operator.run(1, "cluster decommission " + last + " --timeout 1"))
-                .contains("still has");
+                .contains("the last complete copy of topics that you may not describe")
+                .doesNotContain("secret");
 
         assertThat(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                         .nodes()

@@ -126,7 +126,9 @@ public final class BalanceDecisions {
                         && !now.pinned()
                         && planned.contains(move.from())
                         && planned.contains(move.to()) == (move.kind() == Move.Kind.LEADER)
-                        && now.isr().containsAll(planned))
+                        && planned.stream()
+                                .allMatch(id -> now.isr().contains(id)
+                                        || (id == move.from() && move.goal().freesDisk())))
                 .flatMap(now -> {
                     PartitionDraft draft = draft(image, move.topicId(), now);
                     return move.kind() == Move.Kind.LEADER

@@ -27,7 +27,7 @@ final class DecommissionDecisions {
         Set<Integer> added = new TreeSet<>(DrainedBrokers.of(after));
         added.removeAll(DrainedBrokers.of(image));
         for (int broker : added) {
-            Optional<String> refusal = new DecommissionCheck(after, votes, broker).refusal();
+            Optional<String> refusal = new DecommissionCheck(after, votes, broker).refusal(topic -> true);
             if (refusal.isPresent()) {
                 String words = "Broker " + broker + " cannot be decommissioned now: " + refusal.get() + ".";
                 return new Decision<>(List.of(), new ConfigResult(change.resource(), Errors.INVALID_REQUEST, words));

@@ -288,6 +288,7 @@ final class BalancedCluster {
         DiskBroker.Replica replica = broker.replicas.get(id);
         if (replica == null
                 || replica.offline
+                || replica.disk.percent() >= 100
                 || !partition.hasLeader()
                 || partition.isr().contains(broker.id)) {
             return;

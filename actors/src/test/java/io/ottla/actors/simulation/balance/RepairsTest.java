@@ -7,6 +7,7 @@ import io.ottla.actors.controller.BalanceStatus.Decommission;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.DecommissionCheck;
+import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.PartitionImage;
@@ -98,6 +99,54 @@ class RepairsTest {
 
         assertThat(isMoving()).isFalse();
         assertThat(percents(2)).containsExactly(70.0);
+    }
+
+    @Test
+    void replicasThatAFullDiskKeepsOutOfSyncMoveToANewBroker() {
+        fillTheThirdDisk();
+
+        cluster.join(4);
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.sizes.keySet())
+                .allMatch(id -> cluster.partition(id).isr().size() == 3);
+        assertThat(percents(3).get(0)).isLessThanOrEqualTo(80);
+    }
+
+    @Test
+    void aDecommissionBesideAFullDiskIsStuckAndNamesItsBroker() {
+        cluster.set(BalanceSettings.MODE, "plan");
+        fillTheThirdDisk();
+        cluster.join(4);
+
+        cluster.set(DrainedBrokers.SETTING, 2);
+        cluster.run(120);
+
+        Decommission decommission = cluster.round().decommissions().get(0);
+        assertThat(decommission.state()).isEqualTo(Decommission.STUCK);
+        assertThat(decommission.message()).contains("brokers [3] do not catch up with orders-0");
+    }
+
+    @Test
+    void theLastBrokerOfTheThirdRackIsALoss() {
+        List<String> racks = List.of("a", "b", "c", "c");
+        IntStream.range(0, 4).forEach(index -> cluster.join(index + 1, racks.get(index), 100 * GB));
+
+        assertThat(new DecommissionCheck(cluster.image, KnownVotes.NONE, 2).losses())
+                .singleElement()
+                .asString()
+                .contains("The rack b loses its last broker");
+        assertThat(new DecommissionCheck(cluster.image, KnownVotes.NONE, 3).losses())
+                .isEmpty();
+    }
+
+    private void fillTheThirdDisk() {
+        cluster.join(1, 2);
+        DiskBroker third = cluster.join(3, null, 100 * GB);
+        cluster.create("orders", 6, 3, 10 * GB);
+        cluster.stop(third);
+        third.disks.get(0).otherBytes = 40 * GB;
+        cluster.start(third);
     }
 
     @Test

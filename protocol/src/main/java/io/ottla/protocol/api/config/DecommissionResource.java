@@ -45,7 +45,7 @@ final class DecommissionResource {
                             .setConfigs(List.of(
                                     ReplicasResource.entry(
                                             DecommissionCheck.REFUSAL,
-                                            check.refusal().orElse("")),
+                                            check.refusal(cluster::listsTopic).orElse("")),
                                     ReplicasResource.entry(
                                             DecommissionCheck.LOSSES, String.join("\n", check.losses()))));
                 });

@@ -103,7 +103,7 @@ final class ClusterModel {
         byTopic.put(topic.id(), ofTopic);
         boolean excluded = settings.excludes(topic.name());
         for (PartitionImage one : topic.partitions()) {
-            PartitionModel partition = new PartitionModel(topic, one, !excluded && !one.pinned() && isWhole(one));
+            PartitionModel partition = new PartitionModel(topic, one, !excluded && !one.pinned());
             for (Integer id : one.replicas()) {
                 BrokerModel broker = brokersById.get(id);
                 if (broker != null && !one.removingReplicas().contains(id)) {
@@ -118,13 +118,6 @@ final class ClusterModel {
             partitions.add(partition);
             ofTopic.add(partition);
         }
-    }
-
-    /** A move ends only when all replicas are in sync. A plan may follow up a move of the balancer, but no other. */
-    private static boolean isWhole(PartitionImage partition) {
-        return partition.isReassigning()
-                ? partition.isMovedBy(Mover.BALANCER)
-                : partition.isr().size() == partition.replicas().size();
     }
 
     private void addLoads(BrokerModel broker, TopicLoad topic) {

@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
+import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /** What it costs to take a broker out of the cluster, together with those that are being decommissioned already. */
 public final class DecommissionCheck {
@@ -22,6 +24,9 @@ public final class DecommissionCheck {
 
     /** The setting with the {@link #losses}, one in each line. */
     public static final String LOSSES = "losses";
+
+    /** With fewer, one rack has a majority of the voters. */
+    private static final int SAFE_RACKS = 3;
 
     private final MetadataImage image;
     private final KnownVotes votes;
@@ -40,12 +45,12 @@ public final class DecommissionCheck {
         staying.removeAll(leaving);
     }
 
-    /** Why it must not begin, with the way out. */
-    public Optional<String> refusal() {
-        return lastBroker().or(this::lostMajority).or(this::lastCopies);
+    /** Why it must not begin, with the way out. It names only the topics that are {@code shown}. */
+    public Optional<String> refusal(Predicate<String> shown) {
+        return lastBroker().or(this::lostMajority).or(() -> lastCopies(shown));
     }
 
-    /** The copies and votes that no other broker can take over, as sentences. */
+    /** The copies, racks and votes that no other broker can take over, as sentences. */
     public List<String> losses() {
         List<String> losses = new ArrayList<>();
         int reduced = partitions((topic, partition) -> topic.wantedReplicas(partition) > staying.size())
@@ -55,6 +60,7 @@ public final class DecommissionCheck {
                     + (staying.size() == 1 ? "1 copy" : staying.size() + " copies")
                     + ", fewer than the topic asks for.");
         }
+        lostRack().ifPresent(losses::add);
         int after = votes.voters().isEmpty() ? 0 : votes.after(image, leaving).size();
         if (after < votes.voters().size()) {
             losses.add("The metadata journal keeps " + after + " of its "
@@ -62,6 +68,18 @@ public final class DecommissionCheck {
                     + (after == 1 ? ", so the cluster stands still while that node is down." : "."));
         }
         return losses;
+    }
+
+    private Optional<String> lostRack() {
+        Set<String> left = new TreeSet<>();
+        image.brokers().values().stream()
+                .filter(one -> staying.contains(one.id()))
+                .forEach(one -> one.rack().ifPresent(left::add));
+        return Optional.ofNullable(image.brokers().get(broker))
+                .flatMap(BrokerImage::rack)
+                .filter(rack -> !left.contains(rack) && left.size() == SAFE_RACKS - 1)
+                .map(rack -> "The rack " + rack
+                        + " loses its last broker, and one of the two that stay has a majority of the voters.");
     }
 
     Optional<String> lastBroker() {
@@ -84,13 +102,14 @@ public final class DecommissionCheck {
                 + " are down: start them, or decommission them first if they are lost for good");
     }
 
-    private Optional<String> lastCopies() {
-        List<String> last = partitions((topic, partition) -> !partition.hasLeader()
+    private Optional<String> lastCopies(Predicate<String> shown) {
+        BiPredicate<TopicImage, PartitionImage> isLast = (topic, partition) -> !partition.hasLeader()
                 && (leaving.containsAll(partition.replicas())
                         || (partition.elr().isEmpty()
                                 ? partition.lastKnownLeader() == broker
-                                : leaving.containsAll(partition.elr()))));
-        return RepairStatus.named(last)
+                                : leaving.containsAll(partition.elr())));
+        return RepairStatus.named(partitions(isLast.and((topic, partition) -> shown.test(topic.name()))))
+                .or(() -> partitions(isLast).stream().findAny().map(hidden -> "topics that you may not describe"))
                 .map(names -> "it has the last complete copy of " + names + " and does not serve it: start the node, or"
                         + " give those records up by deleting the topic or with 'ottla partition elect --unclean',"
                         + " which needs another replica or a replacement of the node");

@@ -57,7 +57,7 @@ final class DiskGoal {
         String reason = "the directory " + directory.name() + " is " + directory.percent() + " % full";
         List<ReplicaModel> held = bySize(directory);
         held.removeIf(replica -> replica.localBytes == 0);
-        relieve(directory, held, reason, replica -> plan.mayLeave(replica) ? within(replica) : Optional.empty());
+        relieve(directory, held, reason, replica -> plan.mayLeaveDisk(replica) ? within(replica) : Optional.empty());
         relieve(directory, held, reason, this::elsewhere);
         double highBytes = directory.load.totalBytes() / 100.0 * plan.cluster.settings.highPercent();
         if (directory.usedBytes > highBytes) {
@@ -104,7 +104,7 @@ final class DiskGoal {
     }
 
     private Optional<DirectoryModel> elsewhere(ReplicaModel replica) {
-        if (!plan.mayLeave(replica)) {
+        if (!plan.mayLeaveDisk(replica)) {
             return Optional.empty();
         }
         BrokerModel best = null;

@@ -23,7 +23,7 @@ public enum Goal {
     }
 
     /** Whether its moves wait only for their own source and target (safety rule B2). */
-    boolean freesDisk() {
+    public boolean freesDisk() {
         return this == DRAIN || this == DISK;
     }
 }

@@ -13,11 +13,10 @@ final class Obstacles {
         if (!replicas.isEmpty() && replicas.stream().allMatch(replica -> replica.offline)) {
             return "their logs have failed";
         }
-        if (replicas.stream().noneMatch(replica -> replica.partition.free)) {
-            return HELD;
-        }
-        if (replicas.stream().noneMatch(plan::mayLeave)) {
-            return "the replicas that may move were moved within ottla.balance.cooldown.ms";
+        if (replicas.stream().noneMatch(plan::mayLeaveDisk)) {
+            return replicas.stream().noneMatch(replica -> replica.partition.free)
+                    ? HELD
+                    : "the replicas that may move were moved within ottla.balance.cooldown.ms";
         }
         return "no other place may take a replica: it has the partition already, shares a rack with it, is cordoned,"
                 + " or would pass " + plan.cluster.settings.lowPercent() + " % of its disk";

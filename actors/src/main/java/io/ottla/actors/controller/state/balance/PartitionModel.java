@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
+import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ final class PartitionModel {
     /** Its replicas once the moves are complete, the preferred leader first. */
     final List<ReplicaModel> replicas;
 
+    /** Whether it is neither pinned nor excluded. */
+    final boolean open;
+
     /** Whether the balancer may change its replicas. */
     final boolean free;
 
@@ -32,11 +36,19 @@ final class PartitionModel {
     /** The bytes that a reassignment under way has copied. */
     long copiedBytes;
 
-    PartitionModel(TopicImage topic, PartitionImage image, boolean free) {
+    PartitionModel(TopicImage topic, PartitionImage image, boolean open) {
         this.topic = topic;
         this.image = image;
-        this.free = free;
+        this.open = open;
+        free = open && isWhole(image);
         replicas = new ArrayList<>(image.replicas().size());
+    }
+
+    /** A move ends only when all replicas are in sync. A plan may follow up a move of the balancer, but no other. */
+    private static boolean isWhole(PartitionImage partition) {
+        return partition.isReassigning()
+                ? partition.isMovedBy(Mover.BALANCER)
+                : partition.isr().size() == partition.replicas().size();
     }
 
     String name() {

@@ -78,6 +78,8 @@ final class Patient {
             obstacle = null;
         } else if (obstacle == null && hasLeaving() && waitsForAbsent()) {
             obstacle = RepairObstacle.BROKERS_DOWN;
+        } else if (obstacle == null && hasLeaving() && !lagging().isEmpty()) {
+            obstacle = RepairObstacle.OUT_OF_SYNC;
         }
         return target;
     }
@@ -184,6 +186,17 @@ final class Patient {
         }
         boolean allInSync = !target.isEmpty() && image.isr().containsAll(target);
         return allInSync ? Optional.of(target) : Optional.empty();
+    }
+
+    /** The running brokers whose replicas stay, and are not on their way into sync. */
+    List<Integer> lagging() {
+        return partition.replicas.stream()
+                .filter(replica -> replica.broker.active
+                        && !replica.moved
+                        && !image.isr().contains(replica.broker.id)
+                        && (replica.isStranded() || roster.absences.settled().contains(replica.broker.id)))
+                .map(replica -> replica.broker.id)
+                .toList();
     }
 
     private boolean waitsForAbsent() {

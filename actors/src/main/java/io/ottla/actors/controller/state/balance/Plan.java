@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.state.balance;
 
 import io.ottla.actors.controller.BalanceStatus;
+import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,8 +26,22 @@ final class Plan {
 
     /** Whether the balancer may take this replica off its broker. */
     boolean mayLeave(ReplicaModel replica) {
-        return replica.partition.free
-                && !replica.partition.repairing
+        return replica.partition.free && isAtRest(replica);
+    }
+
+    /** The same for a disk that needs room. A replica that it keeps out of sync may leave too, if all others are in sync. */
+    boolean mayLeaveDisk(ReplicaModel replica) {
+        PartitionImage image = replica.partition.image;
+        boolean lagsAlone = replica.partition.open
+                && !image.isReassigning()
+                && image.hasLeader()
+                && image.isr().size() == image.replicas().size() - 1
+                && replica.isStranded();
+        return (replica.partition.free || lagsAlone) && isAtRest(replica);
+    }
+
+    private boolean isAtRest(ReplicaModel replica) {
+        return !replica.partition.repairing
                 && !replica.moved
                 && replica.broker.usable
                 && !isCooling(replica.partition, replica.broker);

@@ -6,6 +6,8 @@ enum RepairObstacle {
     NO_LEADER,
     /** A replica has to leave, and the brokers that would have the partition are down. */
     BROKERS_DOWN,
+    /** A replica has to leave, and one that stays on a running broker does not catch up. */
+    OUT_OF_SYNC,
     /** The other brokers have only directories that are cordoned or failed, or that do not answer. */
     NO_DIRECTORY,
     /** The copy fits on no other broker. */

@@ -93,6 +93,9 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
             case BROKERS_DOWN ->
                 "too few brokers are running to move " + partitions + ": start brokers " + awayAndStaying()
                         + ", add a broker, or remove them too with 'ottla cluster decommission ID'";
+            case OUT_OF_SYNC ->
+                "brokers " + lagging() + " do not catch up with " + partitions + ": 'ottla cluster health' names"
+                        + " full and failed disks; mend them, or add a broker and decommission these too";
             case NO_DIRECTORY ->
                 "no broker takes " + partitions + ", because their log directories are cordoned, have failed or do"
                         + " not answer: mend or uncordon one, or add a broker";
@@ -100,6 +103,13 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
                 "no disk has room for " + partitions + " below " + cluster.settings.highPercent()
                         + " %: free some space, add a broker, or raise " + BalanceSettings.HIGH_PERCENT;
         };
+    }
+
+    private Set<Integer> lagging() {
+        return repairs.patients.stream()
+                .filter(patient -> patient.obstacle == RepairObstacle.OUT_OF_SYNC)
+                .flatMap(patient -> patient.lagging().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private Set<Integer> awayAndStaying() {

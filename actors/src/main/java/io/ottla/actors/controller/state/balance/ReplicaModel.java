@@ -24,4 +24,10 @@ final class ReplicaModel {
         this.partition = partition;
         this.broker = broker;
     }
+
+    /** Whether it is out of sync, and cannot catch up because its disk is full or its log has failed. */
+    boolean isStranded() {
+        return !partition.image.isr().contains(broker.id)
+                && (offline || (directory != null && directory.isBeyondRepairs(true)));
+    }
 }
