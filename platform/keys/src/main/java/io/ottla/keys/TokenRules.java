@@ -75,6 +75,15 @@ public record TokenRules(
         return Identity.ofUser(userPrefix + name, groups(claims));
     }
 
+    /** The scopes in a claim, which is a list or a text with spaces. */
+    public static Set<Object> scopes(JwtClaims claims, String claim) {
+        Object value = claims.getClaimValue(claim);
+        if (value instanceof Collection<?> list) {
+            return new HashSet<>(list);
+        }
+        return value instanceof String text ? new HashSet<>(List.of(text.split(" "))) : Set.of();
+    }
+
     /** Access tokens also have {@code azp}, and some have a nonce. Those are known by their type or their scopes. */
     private static boolean isIdToken(JwtClaims claims) {
         Object type = claims.getClaimValue("typ");

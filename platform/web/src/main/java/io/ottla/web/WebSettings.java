@@ -73,6 +73,12 @@ public final class WebSettings {
                         MEDIUM,
                         "The `aud` that a signed token must have; by default any.")
                 .define(
+                        "bearer.jwt.required.scopes",
+                        LIST,
+                        "",
+                        MEDIUM,
+                        "The scopes that a signed token must have in `scope` or `scp`.")
+                .define(
                         "bearer.allow.unverified.issuer",
                         BOOLEAN,
                         false,

@@ -7,9 +7,6 @@ import io.ottla.keys.IssuerKeys;
 import io.ottla.keys.TokenRules;
 import java.io.IOException;
 import java.net.URI;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -119,13 +116,7 @@ public final class BearerTokens {
     }
 
     private void checkScopes(JwtClaims claims) throws LoginFailure {
-        Object claim = claims.getClaimValue(settings.getString(SETTING + "scope.claim.name"));
-        Set<Object> scopes = new HashSet<>();
-        if (claim instanceof Collection<?> list) {
-            scopes.addAll(list);
-        } else if (claim instanceof String text) {
-            scopes.addAll(Arrays.asList(text.split(" ")));
-        }
+        Set<Object> scopes = TokenRules.scopes(claims, settings.getString(SETTING + "scope.claim.name"));
         List<String> required = settings.getList("ottla.sasl.oauthbearer.required.scopes");
         if (!scopes.containsAll(required)) {
             throw new LoginFailure("the token lacks one of the scopes " + required);

@@ -147,6 +147,7 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                         keys,
                         broker.findString(ISSUER),
                         broker.findString(AUDIENCE),
+                        broker.getList(PREFIX + "bearer.jwt.required.scopes"),
                         unverified,
                         () -> IssuerTls.of(issuerTls(broker)),
                         TokenRules.of(broker.given())));

@@ -15,6 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param keys where the issuer's public keys are, as a JSON Web Key Set: {@code file:}, {@code https:} or {@code http:}
  * @param issuer the {@code iss} that a token must have, if any
  * @param audience one of a token's {@code aud}, if any is asked for
+ * @param scopes those that a token must have in {@code scope} or {@code scp}
  * @param unverified which of {@code issuer} and {@code audience} the operator has chosen to leave out
  * @param tls gives the sockets for an https: address; empty for the JVM's authorities
  * @param rules which tokens are credentials, and whose
@@ -23,12 +24,13 @@ public record JwtSettings(
         URI keys,
         Optional<String> issuer,
         Optional<String> audience,
+        List<String> scopes,
         Set<String> unverified,
         Supplier<Optional<SSLSocketFactory>> tls,
         TokenRules rules) {
     /** Settings with the JVM's authorities. */
     public JwtSettings(URI keys, Optional<String> issuer, Optional<String> audience) {
-        this(keys, issuer, audience, Set.of(), Optional::empty, TokenRules.DEFAULT);
+        this(keys, issuer, audience, List.of(), Set.of(), Optional::empty, TokenRules.DEFAULT);
     }
 
     /** What to set, if tokens that were issued for others would log in. */

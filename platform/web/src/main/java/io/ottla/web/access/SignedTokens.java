@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jose4j.jwa.AlgorithmConstraints.ConstraintType;
 import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jwt.JwtClaims;
@@ -27,7 +28,7 @@ import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 final class SignedTokens implements HealthCheck {
 
     private static final int CLOCK_SKEW_SECONDS = 30;
-    /** A withdrawn key is refused after this time at the latest. */
+    /** These keys no longer have a withdrawn one after this time. */
     private static final long REFRESH_MS = Duration.ofMinutes(5).toMillis();
 
     private static final String[] ALGORITHMS = {
@@ -106,6 +107,10 @@ final class SignedTokens implements HealthCheck {
     /** The user of a token, or why it does not count. */
     LoginResult verify(String token) {
         return verify(verifier, token, claims -> {
+            if (Stream.of("scope", "scp")
+                    .noneMatch(claim -> TokenRules.scopes(claims, claim).containsAll(settings.scopes()))) {
+                return LoginResult.refused("it lacks one of the scopes " + settings.scopes());
+            }
             try {
                 return LoginResult.of(settings.rules()
                         .identify(claims, "sub", settings.audience().stream().toList()));

@@ -41,6 +41,8 @@ import org.jose4j.keys.HmacKey;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SignedTokensTest {
     private static final String ISSUER = "https://login.example.com";
@@ -209,10 +211,30 @@ class SignedTokensTest {
                 keys(rsa).toUri(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 Set.of("issuer", "audience"),
                 Optional::empty,
                 TokenRules.DEFAULT);
         assertThat(SignedTokens.of(allowed, System::nanoTime).check()).isEqualTo(Health.ready());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"scope, openid kafka, true", "scp, kafka, true", "scope, profile, false", "other, kafka, false"})
+    void aTokenNeedsTheRequiredScopes(String claim, String scopes, boolean accepted) throws Exception {
+        JwtSettings settings = new JwtSettings(
+                keys(rsa).toUri(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of("kafka"),
+                Set.of(),
+                Optional::empty,
+                TokenRules.DEFAULT);
+        JwtClaims claims = claims("alice");
+        claims.setClaim(claim, scopes);
+        String token = signed(rsa, AlgorithmIdentifiers.RSA_USING_SHA256, claims);
+
+        assertThat(SignedTokens.of(settings, System::nanoTime).subject(token).isPresent())
+                .isEqualTo(accepted);
     }
 
     @Test
