@@ -97,7 +97,7 @@ public final class ShareDelivery implements WarningSource {
         topicOf(id)
                 .map(topic -> replicas.find(new TopicPartition(topic.name(), id.partition())))
                 .filter(replica -> replica.id().topicId().equals(id.topicId()))
-                .flatMap(replica -> partitions.take(id, replica))
+                .flatMap(replica -> partitions.take(id, replica, SharePartitions.NODE))
                 .ifPresent(handle -> handle.confirm(receipt -> handle.leave(NO_MEMBER)));
     }
 
@@ -149,6 +149,7 @@ public final class ShareDelivery implements WarningSource {
 
     @Override
     public void look(long nowMs, Consumer<Finding> found) {
+        partitions.memory.warning().ifPresent(found);
         for (SharePartitionStats stats : stats()) {
             stats.stall()
                     .ifPresent(stall -> found.accept(new Finding(

@@ -24,6 +24,7 @@ public final class SharePartitionHandle {
     final SharePartitionId id;
     final PartitionHandle replica;
     final int leaderEpoch;
+    final String payer;
     final ShareCounters counters = new ShareCounters();
 
     /** How many sessions have taken it; guarded by {@link SharePartitions}. */
@@ -36,10 +37,11 @@ public final class SharePartitionHandle {
     record Shown(
             Optional<DeliveryTally> tally, long deadLetters, Optional<Stall> stall, boolean blocked, boolean ended) {}
 
-    SharePartitionHandle(SharePartitionId id, PartitionHandle replica, int leaderEpoch) {
+    SharePartitionHandle(SharePartitionId id, PartitionHandle replica, int leaderEpoch, String payer) {
         this.id = id;
         this.replica = replica;
         this.leaderEpoch = leaderEpoch;
+        this.payer = payer;
     }
 
     /** Applies a member's verdicts, and answers when they are stored. */

@@ -13,8 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The share partitions of this node. One exists while a session holds it, and until it has nothing left to store. Thread-safe. */
 final class SharePartitions {
+    /** Stands for a principal where the node itself needs a share partition. It is never refused. */
+    static final String NODE = "";
+
     private static final Props DISPATCHER = DispatcherSelector.fromConfig("ottla.share-dispatcher");
 
+    final ShareMemory memory = new ShareMemory();
     private final DeliveryContext context;
     private final Map<SharePartitionId, SharePartitionHandle> handles = new ConcurrentHashMap<>();
     private long spawned;
@@ -23,22 +27,26 @@ final class SharePartitions {
         this.context = context;
     }
 
-    /** The share partition, for one more session; empty unless the replica leads. */
-    synchronized Optional<SharePartitionHandle> take(SharePartitionId id, PartitionHandle replica) {
+    /** The share partition, for one more session; empty unless the replica leads and the principal has room. */
+    synchronized Optional<SharePartitionHandle> take(SharePartitionId id, PartitionHandle replica, String principal) {
         SharePartitionHandle handle = handles.get(id);
         if (handle == null || !handle.lasts()) {
             PartitionView view = replica.leadingView();
-            if (view == null) {
+            if (view == null || !(principal.equals(NODE) || memory.admits(principal, ShareMemory.PARTITION_BYTES))) {
                 return Optional.empty();
             }
-            handle = new SharePartitionHandle(id, replica, view.leaderEpoch());
+            handle = new SharePartitionHandle(id, replica, view.leaderEpoch(), principal);
             handle.bind(context.node()
                     .system()
                     .systemActorOf(
                             SharePartitionActor.create(handle, this, context),
                             "share-partition-" + spawned++,
                             DISPATCHER));
-            handles.put(id, handle);
+            memory.add(principal, ShareMemory.PARTITION_BYTES);
+            SharePartitionHandle former = handles.put(id, handle);
+            if (former != null) {
+                memory.add(former.payer, -ShareMemory.PARTITION_BYTES);
+            }
         }
         handle.taken++;
         return Optional.of(handle);
@@ -49,8 +57,14 @@ final class SharePartitions {
         if (handle.taken > left) {
             return false;
         }
-        handles.remove(handle.id, handle);
+        if (handles.remove(handle.id, handle)) {
+            memory.add(handle.payer, -ShareMemory.PARTITION_BYTES);
+        }
         return true;
+    }
+
+    boolean has(SharePartitionId id) {
+        return handles.containsKey(id);
     }
 
     List<SharePartitionStats> stats() {

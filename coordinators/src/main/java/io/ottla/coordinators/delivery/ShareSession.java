@@ -41,6 +41,7 @@ public final class ShareSession {
     private @Nullable ShareFetch pending;
     private Runnable whenEnded = () -> {};
     private int epoch = OPEN;
+    private int chargedEntries;
     private long fetches;
     private long fetchedAtMs = Uptime.ms();
     private boolean ended;
@@ -76,18 +77,29 @@ public final class ShareSession {
         return Errors.NONE;
     }
 
+    /** Whether the principal's share of the heap has room to fetch from these partitions too. */
+    public synchronized boolean hasRoomFor(Collection<SharePartitionId> added) {
+        long bytes = added.stream()
+                .filter(id -> !fetched.contains(id))
+                .mapToLong(
+                        id -> ShareMemory.ENTRY_BYTES + (delivery.partitions.has(id) ? 0 : ShareMemory.PARTITION_BYTES))
+                .sum();
+        return delivery.partitions.memory.admits(principal, bytes);
+    }
+
     /** Changes the partitions that the member fetches from, and returns them. Each fetch has the next one first; acknowledgements take no turn. */
     public synchronized List<SharePartitionId> update(
             Collection<SharePartitionId> added, Collection<SharePartitionId> forgotten) {
         fetched.addAll(added);
         forgotten.forEach(fetched::remove);
         dropEnded();
+        charge(ended ? 0 : fetched.size());
         List<SharePartitionId> inTurn = new ArrayList<>(fetched);
         Collections.rotate(inTurn, (int) -(fetches % Math.max(1, inTurn.size())));
         return inTurn;
     }
 
-    /** The share partition of this replica; empty unless the replica leads. */
+    /** The share partition of this replica; empty unless the replica leads and the heap has room. */
     public synchronized Optional<Reached> reach(SharePartitionId id, PartitionHandle replica) {
         SharePartitionHandle known = handles.get(id);
         if (known != null && known.lasts()) {
@@ -97,7 +109,7 @@ public final class ShareSession {
             handles.remove(id);
             known.leave(member);
         }
-        Optional<SharePartitionHandle> taken = delivery.partitions.take(id, replica);
+        Optional<SharePartitionHandle> taken = delivery.partitions.take(id, replica, principal);
         taken.ifPresent(handle -> handles.put(id, handle));
         return taken.map(handle -> new Reached(handle, true));
     }
@@ -151,6 +163,7 @@ public final class ShareSession {
         finishFetch();
         handles.values().forEach(handle -> handle.leave(member));
         handles.clear();
+        charge(0);
         whenEnded.run();
         delivery.forget(this);
     }
@@ -167,6 +180,11 @@ public final class ShareSession {
 
     synchronized int partitionCount() {
         return fetched.size();
+    }
+
+    private void charge(int entries) {
+        delivery.partitions.memory.add(principal, (long) ShareMemory.ENTRY_BYTES * (entries - chargedEntries));
+        chargedEntries = entries;
     }
 
     private void finishFetch() {

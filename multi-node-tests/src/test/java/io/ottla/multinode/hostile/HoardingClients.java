@@ -49,6 +49,7 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
         return Map.of(
                 "a topology", this::joinsWithTooManyTasks,
                 "all share sessions", this::opensAllShareSessions,
+                "many share partitions", this::fetchesForEverNewShareGroups,
                 "many groups", this::commitsUnderEverNewGroupNames,
                 "many producers", this::writesWithEverNewProducerIds,
                 "repeated names", this::namesOneTopicManyTimes);
@@ -143,7 +144,8 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
     private void opensAllShareSessions() {
         try (RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
             assertThat(IntStream.range(0, 3_000)
-                            .mapToObj(member -> openShareSession(connection))
+                            .mapToObj(member -> openShareSession(
+                                    connection, new ShareFetchRequestData().setGroupId("tenant-sessions")))
                             .filter(error -> error != Errors.NONE)
                             .findFirst())
                     .contains(Errors.SHARE_SESSION_LIMIT_REACHED);
@@ -153,10 +155,39 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
         }
     }
 
-    private static Errors openShareSession(RawConnection connection) {
-        ShareFetchRequestData open = new ShareFetchRequestData()
-                .setGroupId("tenant-sessions")
-                .setMemberId(Uuid.randomUuid().toString());
+    private void fetchesForEverNewShareGroups() {
+        String topic = "tenant-" + System.nanoTime();
+        JavaClients.createTopic(bootstrap, topic, 200, Map.of());
+        try (Admin admin = login("mallory");
+                RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
+            Uuid id = JavaClients.get(admin.describeTopics(List.of(topic)).allTopicNames())
+                    .get(topic)
+                    .topicId();
+            assertThat(IntStream.range(0, 500)
+                            .mapToObj(group -> openShareSession(
+                                    connection, fetchOf(id, 200).setGroupId(topic + group)))
+                            .filter(error -> error != Errors.NONE)
+                            .findFirst())
+                    .contains(Errors.SHARE_SESSION_LIMIT_REACHED);
+
+            String queue = "$C/share-groups/alice-" + System.nanoTime() + "/topics/orders/records?timeout_ms=30000";
+            assertThat(alice.get(queue).findValuesAsText("offset")).isNotEmpty();
+        }
+    }
+
+    private static ShareFetchRequestData fetchOf(Uuid id, int partitions) {
+        var topic = new ShareFetchRequestData.FetchTopic().setTopicId(id);
+        IntStream.range(0, partitions)
+                .forEach(number ->
+                        topic.partitions().add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(number)));
+        ShareFetchRequestData fetch =
+                new ShareFetchRequestData().setMaxBytes(1_000).setMaxRecords(1).setBatchSize(1);
+        fetch.topics().add(topic);
+        return fetch;
+    }
+
+    private static Errors openShareSession(RawConnection connection, ShareFetchRequestData open) {
+        open.setMemberId(Uuid.randomUuid().toString());
         RequestHeader header = new RequestHeader(ApiKeys.SHARE_FETCH, (short) 1, "raw", 0);
         connection.request(Utils.toArray(new ShareFetchRequest(open, (short) 1).serializeWithHeader(header)));
         return ((ShareFetchResponse) AbstractResponse.parseResponse(connection.response(), header)).error();

@@ -22,7 +22,9 @@ public enum LimitRefusals {
     /** Groups and transactional ids fill their share of the heap. */
     COORDINATOR_MEMORY,
     /** Idempotent producers fill their share of the heap. */
-    PRODUCER_MEMORY;
+    PRODUCER_MEMORY,
+    /** Share partitions and share sessions fill their share of the heap. */
+    SHARE_MEMORY;
 
     @SuppressWarnings("ImmutableEnumChecker") // The heap and the threads belong to the process, and so do their counts.
     private final LongAdder count = new LongAdder();

@@ -88,6 +88,10 @@ final class ShareFetchExchange {
                             .forEach(batch ->
                                     verdicts.add(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
                 }));
+        if (request.shareSessionEpoch() != ShareSession.CLOSE && !session.hasRoomFor(named.keySet())) {
+            end(Errors.SHARE_SESSION_LIMIT_REACHED, "share partitions fill their sixteenth of the node's heap");
+            return;
+        }
         List<SharePartitionId> inTurn = session.update(named.keySet(), forgotten);
         // A user in debt acquires nothing, because a new connection would not feel the delay.
         boolean fetches = !request.isRenewAck()
@@ -96,11 +100,9 @@ final class ShareFetchExchange {
         List<Part> fetched = fetches ? inTurn.stream().map(this::part).toList() : List.of();
         if (inTurn.size() > MAX_UNKNOWN_PARTITIONS
                 && inTurn.stream().filter(this::isUnknown).count() > MAX_UNKNOWN_PARTITIONS) {
-            session.close();
-            reply.complete(new ShareFetchResponseData()
-                    .setErrorCode(Errors.SHARE_SESSION_NOT_FOUND.code())
-                    .setErrorMessage("The session is closed, because more than " + MAX_UNKNOWN_PARTITIONS
-                            + " of its partitions do not exist."));
+            end(
+                    Errors.SHARE_SESSION_NOT_FOUND,
+                    "more than " + MAX_UNKNOWN_PARTITIONS + " of its partitions do not exist");
             return;
         }
         fetched.forEach(part -> part.answer().setErrorCode(part.target().error().code()));
@@ -118,6 +120,13 @@ final class ShareFetchExchange {
                     countdown.came();
                 }));
         fetch(fetched.stream().map(Part::target).toList(), countdown);
+    }
+
+    private void end(Errors error, String why) {
+        session.close();
+        reply.complete(new ShareFetchResponseData()
+                .setErrorCode(error.code())
+                .setErrorMessage("The session is closed, because " + why + "."));
     }
 
     private SharePartitionId id(Uuid topic, int partition) {
