@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>Fetching from an offset acknowledges everything below it, so with {@code flush.messages=1} the next fetch waits for the disk.
  * So it does after a cut.
  * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
+ * If tiered storage has more than its whole log, it gives that log up.
  */
 final class Following extends OnlineReplica {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
@@ -138,6 +139,8 @@ final class Following extends OnlineReplica {
             return align(FollowerState.onOutOfRange(ownLog(), answer.logStartOffset(), answer.highWatermark()));
         } else if (answer.error() == Errors.OFFSET_MOVED_TO_TIERED_STORAGE) {
             return onMoved(answer.logStartOffset());
+        } else if (!replica.hasRoom() && TierAlignment.isOvertaken(log.view(), log.tier())) {
+            return rebuild(log.tier().end());
         }
         return guarded(() -> {
             if (comparesStart) {

@@ -46,10 +46,11 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
 
     private final SimulatedTime time = new SimulatedTime();
     private final Store store = new Store();
+    private final InMemoryDisk disk = new InMemoryDisk();
     private final SimulatedHost replica = new SimulatedHost(
             1,
             new TopicIdPartition(Uuid.randomUuid(), 0, "orders"),
-            LogDirectory.open(new InMemoryDisk(), Path.of("/logs"), LogDirectoryOptions.DEFAULT),
+            LogDirectory.open(disk, Path.of("/logs"), LogDirectoryOptions.DEFAULT),
             settings(TierPointer.NONE),
             CompletableFuture.completedFuture(true),
             new Replication(
@@ -129,6 +130,28 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
         tell(Partition.Append.ofCoordinator(offsets, (short) -1, 1, answers::add));
 
         assertThat(answers).containsExactly(AppendReply.Refused.of(Errors.INVALID_TXN_STATE));
+    }
+
+    @Test
+    void aFollowerWithAFullDiskGivesUpItsLogOnceTheStoreHasMore() {
+        replica.handle().shareFullDisks(new FullDisks(List.of(replica.handle())));
+        tell(new Partition.Follow(Images.of(2, 1, 1, List.of(1, 2), List.of(2))));
+        fromLeader(0);
+        disk.setCapacity(disk.usedBytes());
+        fromLeader(1);
+        assertThat(store.asked).isEmpty();
+
+        disk.setCapacity(disk.usedBytes() + 10_000);
+        tell(new Partition.Configure(settings(pointer(0, 10))));
+        fromLeader(1);
+        answer(0, 10);
+
+        assertThat(replica.handle().view().log().localStartOffset()).isEqualTo(10);
+    }
+
+    private void fromLeader(long offset) {
+        MemoryRecords record = MemoryRecords.withRecords(offset, Compression.NONE, 0, new SimpleRecord(0, new byte[1]));
+        tell(new Partition.FromLeader(LeaderFeed.NONE, Errors.NONE, null, record, 10, 0));
     }
 
     private void assertOnlyTheSecondAnswerCounts(long firstEnd, long secondEnd) {

@@ -85,6 +85,14 @@ public final class TierAlignment {
         return tier.history() > 0 && partition.emptied().contains(nodeId) && lacksStart(log, tier, 0);
     }
 
+    /** Whether a log has records and ends before the store does. It trims nothing, so on a full disk only a rebuild gives it room. */
+    public static boolean isOvertaken(LogView log, TierPointer tier) {
+        return log.tiered().isPresent()
+                && tier.hasRecords()
+                && log.sizeInBytes() > 0
+                && log.logEndOffset() < tier.end();
+    }
+
     /** Whether records from the leader's log start on are neither in this log nor in the store. */
     public static boolean lacksStart(LogView log, TierPointer tier, long leaderStart) {
         return log.localStartOffset() > Math.max(leaderStart, tier.next());
