@@ -170,7 +170,9 @@ public final class Group implements Entity {
     }
 
     private static long names(String memberId, String clientId, Optional<String> instanceId) {
-        return memberId.length() + clientId.length() + instanceId.orElse("").length();
+        return (long) memberId.length()
+                + clientId.length()
+                + instanceId.orElse("").length();
     }
 
     private static long bytes(List<JoinProtocol> protocols) {

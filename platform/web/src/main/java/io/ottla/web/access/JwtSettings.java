@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param keys where the issuer's public keys are, as a JSON Web Key Set: {@code file:}, {@code https:} or {@code http:}
  * @param issuer the {@code iss} that a token must have, if any
  * @param audience one of a token's {@code aud}, if any is asked for
- * @param scopes those that a token must have in {@code scope} or {@code scp}
+ * @param scopes those that a token must have
  * @param unverified which of {@code issuer} and {@code audience} the operator has chosen to leave out
  * @param tls gives the sockets for an https: address; empty for the JVM's authorities
  * @param rules which tokens are credentials, and whose
