@@ -18,7 +18,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * The HTTP client as the SDK sees it. It ends a request at its deadline by closing the connection.
+ * The HTTP client as the SDK sees it. It ends a request that has moved no bytes for too long, by closing the connection.
  *
  * <p>The SDK's own {@code apiCallTimeout} also interrupts the calling thread. That would close the file channel which the caller is
  * reading or writing, for all of its users.
@@ -75,7 +75,9 @@ final class Exchanges implements SdkHttpClient {
         private final Failures failures;
         private volatile @Nullable ExecutableHttpRequest request;
         private volatile boolean late;
+        private volatile long movedNanos;
         private @Nullable Future<?> deadline;
+        private boolean ended;
         private @Nullable SdkHttpResponse answer;
 
         private Exchange(Failures failures) {
@@ -85,7 +87,9 @@ final class Exchanges implements SdkHttpClient {
         /** Explains whatever the step throws. */
         <T> T run(Step<T> step) throws StoreException {
             try {
-                return step.run();
+                T result = step.run();
+                moved();
+                return result;
             } catch (IOException | RuntimeException failure) {
                 throw deadlines.isShutdown()
                         ? failures.because(StoreException.Kind.UNAVAILABLE, "the store is closed")
@@ -95,7 +99,8 @@ final class Exchanges implements SdkHttpClient {
 
         @Override
         public HttpExecuteResponse call() throws IOException {
-            deadline = deadlines.schedule(this::expire, timeout.toMillis(), TimeUnit.MILLISECONDS);
+            moved();
+            watch();
             HttpExecuteResponse response = Objects.requireNonNull(request).call();
             answer = response.httpResponse();
             if (isWebPage(answer)) {
@@ -105,9 +110,22 @@ final class Exchanges implements SdkHttpClient {
             return response;
         }
 
-        private void expire() {
-            late = true;
-            abort();
+        /** Bytes of a body have been sent or received, so the time begins anew. */
+        void moved() {
+            movedNanos = System.nanoTime();
+        }
+
+        private synchronized void watch() {
+            if (ended) {
+                return;
+            }
+            long leftNanos = movedNanos + timeout.toNanos() - System.nanoTime();
+            if (leftNanos > 0) {
+                deadline = deadlines.schedule(this::watch, leftNanos, TimeUnit.NANOSECONDS);
+            } else {
+                late = true;
+                abort();
+            }
         }
 
         @Override
@@ -133,8 +151,9 @@ final class Exchanges implements SdkHttpClient {
         }
 
         @Override
-        public void close() {
+        public synchronized void close() {
             open.remove(Thread.currentThread(), this);
+            ended = true;
             if (deadline != null) {
                 deadline.cancel(false);
             }

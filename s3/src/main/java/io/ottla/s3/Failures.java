@@ -44,8 +44,8 @@ final class Failures {
         SdkHttpResponse answer = exchange.answer();
         StoreException explained;
         if (exchange.isLate()) {
-            explained = ofServer(
-                    Kind.UNAVAILABLE, "took longer than " + where.timeout().toMillis() + " ms", TIMEOUT);
+            explained = StoreException.timeout(what + where.endpoint() + " was silent for longer than "
+                    + where.timeout().toMillis() + " ms; check " + TIMEOUT);
         } else if (Thread.currentThread().isInterrupted()) {
             explained = because(Kind.UNAVAILABLE, "the thread was interrupted");
         } else if (answer == null) {
@@ -57,7 +57,7 @@ final class Failures {
         } else {
             explained = notS3();
         }
-        return new StoreException(explained.kind(), String.valueOf(explained.getMessage()), failure);
+        return explained.causedBy(failure);
     }
 
     private StoreException notSent(Exception failure) {
@@ -118,7 +118,8 @@ final class Failures {
                         REGION);
             case "BadDigest", "XAmzContentSHA256Mismatch" ->
                 because(Kind.DAMAGED, where.endpoint() + " has received other bytes than were sent" + said);
-            case "RequestTimeout", "IncompleteBody", "OperationAborted", "TemporaryRedirect" -> failing(said);
+            case "RequestTimeout" -> StoreException.timeout(what + where.endpoint() + " has failed" + said);
+            case "IncompleteBody", "OperationAborted", "TemporaryRedirect" -> failing(said);
             default -> ofOtherError(status, code, said);
         };
     }

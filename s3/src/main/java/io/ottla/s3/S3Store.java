@@ -22,7 +22,10 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
-/** A store in an S3 bucket. Each request is made once, and ends after {@code ottla.tier.request.timeout.ms}. No thread is interrupted. */
+/**
+ * A store in an S3 bucket. Each request is made once, and ends when it has been silent for {@code ottla.tier.request.timeout.ms}.
+ * No thread is interrupted.
+ */
 public final class S3Store implements ObjectStore {
     private final S3Settings where;
     private final Exchanges exchanges;
@@ -62,8 +65,8 @@ public final class S3Store implements ObjectStore {
                 PutObjectRequest.builder().bucket(where.bucket()).key(where.object(key));
         try (Upload upload = new Upload(content)) {
             request.contentMD5(upload.md5());
-            try {
-                if (call(failures, () -> client.putObject(request.build(), upload.body()))
+            try (Exchanges.Exchange exchange = exchanges.begin(failures)) {
+                if (exchange.run(() -> client.putObject(request.build(), upload.body(exchange::moved)))
                                 .eTag()
                         == null) {
                     throw failures.notS3();

@@ -40,8 +40,9 @@ final class Upload implements AutoCloseable {
         return Base64.getEncoder().encodeToString(digest.digest());
     }
 
-    RequestBody body() {
-        return RequestBody.fromContentProvider(Source::new, content.length(), "application/octet-stream");
+    /** The HTTP client reads more of the body when the connection has taken the last part. Each read runs {@code moved}. */
+    RequestBody body(Runnable moved) {
+        return RequestBody.fromContentProvider(() -> new Source(moved), content.length(), "application/octet-stream");
     }
 
     /** Throws what the content has thrown, if anything. */
@@ -63,7 +64,12 @@ final class Upload implements AutoCloseable {
 
     /** The SDK asks for streams that it never reads, and does not close all of them. */
     private final class Source extends InputStream {
+        private final Runnable moved;
         private @Nullable InputStream in;
+
+        Source(Runnable moved) {
+            this.moved = moved;
+        }
 
         @Override
         public int read() throws IOException {
@@ -73,6 +79,7 @@ final class Upload implements AutoCloseable {
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
+            moved.run();
             try {
                 if (in == null) {
                     in = content.open();

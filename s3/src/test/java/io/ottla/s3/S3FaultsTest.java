@@ -2,6 +2,7 @@ package io.ottla.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -14,6 +15,7 @@ import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import io.ottla.tier.store.StoreException.Kind;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +25,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -32,6 +35,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -170,10 +175,65 @@ class S3FaultsTest {
             String text = "longer than 300 ms; check ottla.tier.request.timeout.ms";
 
             assertFails(() -> store.delete("a"), Kind.UNAVAILABLE, text);
-            assertFails(() -> store.put("a", Content.of(new byte[16 << 20])), Kind.UNAVAILABLE, text);
+            assertThatThrownBy(() -> store.put("a", Content.of(new byte[16 << 20])))
+                    .hasMessageContaining(text)
+                    .matches(failure -> ((StoreException) failure).isTimeout());
             server.handler = S3FaultsTest::sendHalf;
             assertFails(() -> store.get("a", NOWHERE), Kind.UNAVAILABLE, text);
         }
+    }
+
+    /** A starved machine may stall either side for the whole timeout, so each transfer has several attempts. */
+    @Test
+    void aTransferThatMovesOutlastsTheTimeout() throws IOException {
+        int parts = 12;
+        int partBytes = 64 << 10;
+        Runnable slowLink = () -> LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        try (MockServer server = secure.another()) {
+            ObjectStore store = open(server, S3Settings.TIMEOUT, "400");
+            server.answer(200, "", "ETag", "\"1\"");
+            AtomicInteger opened = new AtomicInteger();
+            Content slow = new Content() {
+                @Override
+                public long length() {
+                    return parts;
+                }
+
+                @Override
+                public InputStream open() {
+                    boolean isSent = opened.incrementAndGet() > 1;
+                    return new ByteArrayInputStream(new byte[parts]) {
+                        @Override
+                        public synchronized int read(byte[] target, int offset, int length) {
+                            if (isSent) {
+                                slowLink.run();
+                            }
+                            return super.read(target, offset, 1);
+                        }
+                    };
+                }
+            };
+            assertSucceedsOnce(() -> {
+                opened.set(0);
+                store.put("a", slow);
+            });
+
+            server.handler = exchange -> {
+                exchange.sendResponseHeaders(200, (long) parts * partBytes);
+                for (int part = 0; part < parts; part++) {
+                    slowLink.run();
+                    exchange.getResponseBody().write(new byte[partBytes]);
+                    exchange.getResponseBody().flush();
+                }
+                exchange.close();
+            };
+            assertSucceedsOnce(() -> store.get("a", NOWHERE));
+        }
+    }
+
+    private static void assertSucceedsOnce(ThrowingCallable call) {
+        assertThat(IntStream.range(0, 20).anyMatch(attempt -> catchThrowable(call) == null))
+                .isTrue();
     }
 
     @Test
