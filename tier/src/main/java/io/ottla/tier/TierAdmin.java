@@ -4,7 +4,6 @@ import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.TierCache;
-import io.ottla.tier.restore.PatientStore;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -50,10 +49,8 @@ public final class TierAdmin {
         CompletableFuture<T> result = new CompletableFuture<>();
         node.lanes.execute(Lane.ADMIN, () -> {
             try {
-                result.complete(work.run(
-                        new PatientStore(
-                                node.binding.forChanges(Priority.OPERATOR).store()),
-                        node.binding.keys()));
+                result.complete(
+                        work.run(node.binding.forChanges(Priority.OPERATOR).store(), node.binding.keys()));
             } catch (IOException | RuntimeException failure) {
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));
             }

@@ -58,7 +58,11 @@ final class TierNode implements AutoCloseable {
                 settings.get().getLong("remote.log.index.file.cache.total.size.bytes"),
                 Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
         binding = new StoreBinding(
-                gate::at, new Keys(node.node().clusterId()), node.node().metadata()::image, indexes);
+                gate::at,
+                gate::pause,
+                new Keys(node.node().clusterId()),
+                node.node().metadata()::image,
+                indexes);
         folder = new CacheFolder(
                 Disk.real(),
                 settings.get()

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /** Copies one segment: it checks every batch, puts the pieces and then the summary. */
 final class EntryUpload {
@@ -31,21 +32,24 @@ final class EntryUpload {
     private final Uploads uploads;
     private final Sizes sizes;
     private final Executor pieceThreads;
+    private final Function<byte[], String> stems;
 
-    EntryUpload(LogView view, Uploads uploads, Sizes sizes, Executor pieceThreads) {
+    /** {@code stems} gives the stem for an entry's summary. */
+    EntryUpload(LogView view, Uploads uploads, Sizes sizes, Executor pieceThreads, Function<byte[], String> stems) {
         this.view = view;
         this.uploads = uploads;
         this.sizes = sizes;
         this.pieceThreads = pieceThreads;
+        this.stems = stems;
     }
 
     /** Copies from the batch that holds this offset on. Empty if compaction has left no batch there. */
-    Optional<Entry> run(LocalSegment segment, long from, String stem) throws IOException {
+    Optional<Entry> run(LocalSegment segment, long from) throws IOException {
         Optional<SegmentExport> opened = view.tiered().orElseThrow().export(Math.max(from, segment.baseOffset()));
         try (SegmentExport export = opened.orElseThrow(ProgressListener.Voided::new)) {
             try {
                 List<BatchRange> ranges = export.scan(sizes.chunkBytes());
-                return ranges.isEmpty() ? Optional.empty() : Optional.of(copy(export, ranges, segment, from, stem));
+                return ranges.isEmpty() ? Optional.empty() : Optional.of(copy(export, ranges, segment, from));
             } catch (IOException | StorageException failure) {
                 if (export.isOutdated()) {
                     throw new ProgressListener.Voided();
@@ -55,7 +59,7 @@ final class EntryUpload {
         }
     }
 
-    private Entry copy(SegmentExport export, List<BatchRange> ranges, LocalSegment segment, long from, String stem)
+    private Entry copy(SegmentExport export, List<BatchRange> ranges, LocalSegment segment, long from)
             throws IOException {
         long first = Math.min(from, ranges.get(0).firstOffset());
         long next = ranges.get(ranges.size() - 1).nextOffset();
@@ -66,11 +70,13 @@ final class EntryUpload {
         snapshot.get(producers);
         List<Summary.Chunk> chunks = new ArrayList<>();
         List<Content> pieces = cut(export, ranges, chunks);
+        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers));
+        String stem = stems.apply(summary);
         putAll(stem, pieces);
         if (export.isOutdated()) {
             throw new ProgressListener.Voided();
         }
-        byte[] summary = uploads.put(Keys.summary(stem), new Summary(chunks, aborted, producers));
+        uploads.putOnce(Keys.summary(stem), Content.of(summary));
         long maxTimestampMs =
                 ranges.stream().mapToLong(BatchRange::maxTimestampMs).max().orElseThrow();
         return new Entry(
@@ -126,7 +132,7 @@ final class EntryUpload {
                 for (int n = taken.getAndIncrement();
                         n < pieces.size() && failures.isEmpty();
                         n = taken.getAndIncrement()) {
-                    uploads.put(Keys.piece(stem, n), pieces.get(n));
+                    uploads.putOnce(Keys.piece(stem, n), pieces.get(n));
                 }
             } catch (IOException | RuntimeException failure) {
                 failures.add(failure);

@@ -28,6 +28,7 @@ public final class Round {
     private final Indexes indexes;
     private final Tools tools;
     private final Uploads uploads;
+    private final KeptUploads kept;
 
     /**
      * What a round is to do.
@@ -76,17 +77,25 @@ public final class Round {
     public record Result(
             TierPointer pointer, List<String> dropped, long droppedEntries, long droppedBytes, boolean droppedMore) {}
 
-    /** A round that adds to {@code written} each key that it may have put. */
-    public Round(Task task, Indexes indexes, Tools tools, ProgressListener progress, Queue<String> written) {
+    /** A round that adds to {@code written} each key that it may have put, or has taken from {@code kept}. */
+    public Round(
+            Task task,
+            Indexes indexes,
+            Tools tools,
+            ProgressListener progress,
+            Queue<String> written,
+            KeptUploads kept) {
         this.task = task;
         this.indexes = indexes;
         this.tools = tools;
-        this.uploads = new Uploads(indexes.store(), progress, written);
+        this.uploads = new Uploads(indexes.store(), progress, written, kept);
+        this.kept = kept;
     }
 
     /** Does the round. */
     public Result run() throws IOException {
         TierPointer pointer = task.pointer();
+        kept.begin(pointer.version() + 1);
         ManifestDraft draft = new ManifestDraft(indexes, pointer);
         if (pointer.cut().isPresent()) {
             draft.cutAt(pointer.cut().get());
@@ -108,10 +117,15 @@ public final class Round {
     }
 
     private void copy(Source log, ManifestDraft draft) throws IOException {
-        EntryUpload upload = new EntryUpload(log.view(), uploads, tools.sizes(), tools.pieceThreads());
+        EntryUpload upload = new EntryUpload(
+                log.view(),
+                uploads,
+                tools.sizes(),
+                tools.pieceThreads(),
+                summary -> kept.stemOf(summary, () -> Keys.stem(task.folder(), stamp())));
         TieredView tiered = log.view().tiered().orElseThrow();
         for (LocalSegment segment : log.due()) {
-            Optional<Entry> entry = upload.run(segment, draft.next(), Keys.stem(task.folder(), stamp()));
+            Optional<Entry> entry = upload.run(segment, draft.next());
             entry.ifPresent(one -> draft.add(one, tiered.epochs(one.firstOffset(), one.nextOffset())));
         }
     }

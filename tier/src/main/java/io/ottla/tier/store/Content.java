@@ -12,6 +12,9 @@ public interface Content {
     /** A new stream from the first byte on. The caller closes it. */
     InputStream open() throws IOException;
 
+    /** Is called now and then while the upload waits for its turn. It must not block. What it throws ends the upload. */
+    default void waiting() throws IOException {}
+
     /** Bytes in memory. */
     static Content of(byte[] bytes) {
         return new Content() {

@@ -1,43 +1,55 @@
-package io.ottla.tier.restore;
+package io.ottla.tier.store;
 
-import io.ottla.tier.store.Content;
-import io.ottla.tier.store.ObjectStore;
-import io.ottla.tier.store.StoreException;
-import io.ottla.tier.store.StoredObject;
+import io.ottla.actors.time.Backoff;
+import io.ottla.tier.store.StoreException.Kind;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Repeats requests, so that one hiccup of the store does not end an operator's long job. It repeats none that has delivered something. */
-public record PatientStore(ObjectStore store) implements ObjectStore {
+/**
+ * Repeats a failed request after a pause that doubles, so that one hiccup of the store does not end a long job. It repeats none that has
+ * delivered something.
+ */
+public record PatientStore(ObjectStore store, PatientStore.Pause pause) implements ObjectStore {
     private static final int ATTEMPTS = 4;
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Backoff BACKOFF = new Backoff(300, 1_200);
+    private static final Set<Kind> PASSING = Set.of(Kind.THROTTLED, Kind.UNAVAILABLE);
+
+    /** Bytes that were damaged on their way to the store can be sent again. */
+    private static final Set<Kind> PASSING_FOR_PUTS = Set.of(Kind.THROTTLED, Kind.UNAVAILABLE, Kind.DAMAGED);
+
+    /** Waits between two attempts. */
+    public interface Pause {
+        /** Returns after about so long. Fails if no attempt is to follow. */
+        void about(long ms) throws StoreException;
+    }
 
     private interface Request {
         void send(AtomicBoolean delivered) throws IOException;
     }
 
-    private static void patiently(Request request) throws IOException {
+    private void patiently(Request request) throws IOException {
+        patiently(PASSING, request);
+    }
+
+    private void patiently(Set<Kind> passing, Request request) throws IOException {
+        long pauseMs = 0;
         for (int attempt = 1; ; attempt++) {
             AtomicBoolean delivered = new AtomicBoolean();
             try {
                 request.send(delivered);
                 return;
             } catch (StoreException failure) {
-                boolean lasts = switch (failure.kind()) {
-                    case MISSING, DAMAGED, REFUSED -> true;
-                    default -> false;
-                };
-                if (lasts || delivered.get() || attempt == ATTEMPTS) {
+                if (!passing.contains(failure.kind()) || delivered.get() || attempt == ATTEMPTS) {
                     throw failure;
                 }
             }
-            LockSupport.parkNanos(PAUSE.toNanos() * attempt);
+            pauseMs = BACKOFF.nextMs(pauseMs);
+            pause.about(pauseMs);
         }
     }
 
@@ -59,7 +71,7 @@ public record PatientStore(ObjectStore store) implements ObjectStore {
 
     @Override
     public void put(String key, Content content) throws IOException {
-        patiently(delivered -> store.put(key, content));
+        patiently(PASSING_FOR_PUTS, delivered -> store.put(key, content));
     }
 
     @Override

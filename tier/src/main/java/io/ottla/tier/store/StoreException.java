@@ -22,6 +22,7 @@ public final class StoreException extends IOException {
     }
 
     private final Kind kind;
+    private final boolean timeout;
 
     /** A failure without another cause. */
     public StoreException(Kind kind, String message) {
@@ -30,8 +31,28 @@ public final class StoreException extends IOException {
 
     /** A failure with its cause. */
     public StoreException(Kind kind, String message, @Nullable Throwable cause) {
+        this(kind, message, cause, false);
+    }
+
+    private StoreException(Kind kind, String message, @Nullable Throwable cause, boolean timeout) {
         super(message, cause);
         this.kind = kind;
+        this.timeout = timeout;
+    }
+
+    /** A request has moved no bytes for too long. Its kind is UNAVAILABLE. */
+    public static StoreException timeout(String message) {
+        return new StoreException(Kind.UNAVAILABLE, message, null, true);
+    }
+
+    /** The same failure with this cause. */
+    public StoreException causedBy(Throwable cause) {
+        return new StoreException(kind, String.valueOf(getMessage()), cause, timeout);
+    }
+
+    /** Whether a request has moved no bytes for too long. */
+    public boolean isTimeout() {
+        return timeout;
     }
 
     /** What went wrong. */

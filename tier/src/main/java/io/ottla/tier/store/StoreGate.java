@@ -3,24 +3,43 @@ package io.ottla.tier.store;
 import io.ottla.actors.partition.state.ByteRate;
 import io.ottla.actors.time.Uptime;
 import io.ottla.tier.state.RequestLimit;
+import io.ottla.tier.state.RequestLimit.Outcome;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The one way of a node to its store. It opens the store at the first request, and orders, paces and counts all requests. Any thread. */
 public final class StoreGate implements AutoCloseable {
+    /** Smaller objects, such as manifests, never wait for the uploads of larger ones. */
+    private static final long LARGE_BYTES = 256 << 10;
+
+    private static final int FIRST_UPLOADS = 4;
+
+    /** More uploads begin only while each takes at most so long. */
+    private static final long QUICK_UPLOAD_MS = 30_000;
+
+    private static final long TELL_WAITING_MS = 1_000;
+
     private final Opener opener;
     private final Rate copyRate;
     private final Rate fetchRate;
     private final StoreTraffic traffic = new StoreTraffic();
-    private final RequestLimit limit = new RequestLimit();
+    private final RequestLimit limit = new RequestLimit(RequestLimit.MOST);
+    private final RequestLimit uploads = new RequestLimit(FIRST_UPLOADS);
+
+    /** The large uploads that wait, in their order. */
+    private final Queue<Thread> uploaders = new ArrayDeque<>();
+
     private final NavigableMap<Priority, Integer> waiting = new TreeMap<>();
     private final Object opening = new Object();
     private volatile @Nullable ObjectStore store;
@@ -46,8 +65,11 @@ public final class StoreGate implements AutoCloseable {
         return new ObjectStore() {
             @Override
             public void put(String key, Content content) throws IOException {
-                pace(copyRate, content.length());
-                pass("put", priority, content.length(), open -> open.put(key, content));
+                if (content.length() < LARGE_BYTES) {
+                    send(priority, key, content);
+                } else {
+                    sendInTurn(priority, key, content);
+                }
             }
 
             @Override
@@ -90,6 +112,50 @@ public final class StoreGate implements AutoCloseable {
         return traffic;
     }
 
+    /** Waits between two attempts, for up to half as long again, so that requests which failed together do not return together. */
+    public synchronized void pause(long ms) throws StoreException {
+        long untilMs = Uptime.ms() + ms + ThreadLocalRandom.current().nextLong(ms / 2 + 1);
+        for (long leftMs = ms; leftMs > 0; leftMs = untilMs - Uptime.ms()) {
+            await(leftMs);
+        }
+    }
+
+    private void send(Priority priority, String key, Content content) throws IOException {
+        pace(copyRate, content.length());
+        pass("put", priority, content.length(), open -> open.put(key, content));
+    }
+
+    /** Uploads have a limit of their own, because on a slow link they would hold all of the common one for minutes. */
+    private void sendInTurn(Priority priority, String key, Content content) throws IOException {
+        awaitTurn(content);
+        long beganMs = Uptime.ms();
+        Outcome outcome = Outcome.SLOW;
+        try {
+            send(priority, key, content);
+            outcome = Uptime.ms() - beganMs <= QUICK_UPLOAD_MS ? Outcome.QUICK : Outcome.SLOW;
+        } catch (StoreException failure) {
+            outcome = failure.isTimeout() ? Outcome.OVERLOAD : Outcome.SLOW;
+            throw failure;
+        } finally {
+            leave(uploads, outcome);
+        }
+    }
+
+    private synchronized void awaitTurn(Content content) throws IOException {
+        Thread own = Thread.currentThread();
+        uploaders.add(own);
+        try {
+            while (!uploads.hasRoom() || !own.equals(uploaders.peek())) {
+                await(TELL_WAITING_MS);
+                content.waiting();
+            }
+            uploads.began();
+        } finally {
+            uploaders.remove(own);
+            notifyAll();
+        }
+    }
+
     private interface Request {
         void run(ObjectStore open) throws IOException;
     }
@@ -107,7 +173,7 @@ public final class StoreGate implements AutoCloseable {
             throttled = failure.kind() == StoreException.Kind.THROTTLED;
             throw failure;
         } finally {
-            leave(throttled);
+            leave(limit, throttled ? Outcome.OVERLOAD : Outcome.QUICK);
             long moved = status.equals(StoreTraffic.OK) ? bytes : 0;
             traffic.add(operation, priority, status, moved, System.nanoTime() - beganNanos);
         }
@@ -165,8 +231,8 @@ public final class StoreGate implements AutoCloseable {
         throw new StoreException(StoreException.Kind.UNAVAILABLE, "the node is stopping");
     }
 
-    private synchronized void leave(boolean throttled) {
-        limit.ended(throttled);
+    private synchronized void leave(RequestLimit left, Outcome outcome) {
+        left.ended(outcome);
         notifyAll();
     }
 

@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
+import io.ottla.tier.copy.KeptUploads;
 import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
@@ -14,9 +15,11 @@ import io.ottla.tier.state.LocalLog;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -42,8 +45,10 @@ final class LedPartition {
     private final Runnable lookAgain;
     private final PartitionSweeps sweeps;
 
-    /** The objects of failed rounds. They may go once another round has committed their version. */
-    private final List<String> abandoned = new ArrayList<>();
+    /** The objects of failed rounds. They may go once another round has committed their version without them. */
+    private final Set<String> abandoned = new LinkedHashSet<>();
+
+    private final KeptUploads kept = new KeptUploads();
 
     private Queue<String> ofLastRound = new ConcurrentLinkedQueue<>();
     private Optional<Listing> listed = Optional.empty();
@@ -216,12 +221,14 @@ final class LedPartition {
                 folder, leaderEpoch, pointer, now.topic().facts(), now.topic().adopted(), source, host.wallMs());
         Queue<String> written = new ConcurrentLinkedQueue<>();
         ofLastRound = written;
-        work(indexes -> new Round(task, indexes, shared.tools(), this::step, written).run(), result -> {
+        work(indexes -> new Round(task, indexes, shared.tools(), this::step, written, kept).run(), result -> {
             shared.keeper().worked();
             failure = Optional.empty();
             pauseMs = 0;
             roundSegments = Math.min(MAX_ROUND_SEGMENTS, 2 * roundSegments);
+            written.forEach(abandoned::remove);
             written.clear();
+            kept.clear();
             publish(now, due, result);
         });
     }
@@ -236,7 +243,7 @@ final class LedPartition {
                         scannedTo = due.isEmpty()
                                 ? scannedTo
                                 : due.get(due.size() - 1).nextOffset();
-                        sweeps.committed(before, result, abandoned);
+                        sweeps.committed(before, result, List.copyOf(abandoned));
                     } else {
                         retryAtMs = host.uptimeMs() + shared.keeper().nextPauseMs(0);
                     }
@@ -272,9 +279,10 @@ final class LedPartition {
         pauseMs = shared.keeper().nextPauseMs(pauseMs);
         retryAtMs = host.uptimeMs() + pauseMs;
         if (!(cause instanceof ProgressListener.Voided)) {
-            roundSegments = 1;
             shared.keeper().failed(cause);
             boolean ofStore = StoreKeeper.isOfWholeStore(cause);
+            // The next round completes what this one has begun. After damage, it commits what lies before that.
+            roundSegments = ofStore ? Math.max(1, Math.min(MAX_ROUND_SEGMENTS, kept.entries())) : 1;
             failure = Optional.of(
                     continued(ofStore ? Blockage.Reason.STORE : Blockage.Reason.DAMAGED, Reasons.of(cause)));
         }

@@ -6,6 +6,7 @@ import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.PatientStore;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
@@ -23,10 +24,18 @@ public final class StoreBinding {
     private final IndexCache cache;
     private volatile Optional<String> found = Optional.empty();
 
-    /** A binding to whatever the node's settings lead to. */
+    /** A binding to whatever the node's settings lead to. Long jobs repeat a failed request after a pause. */
     public StoreBinding(
-            Function<Priority, ObjectStore> stores, Keys keys, Supplier<MetadataImage> image, IndexCache cache) {
-        this.stores = stores;
+            Function<Priority, ObjectStore> stores,
+            PatientStore.Pause pause,
+            Keys keys,
+            Supplier<MetadataImage> image,
+            IndexCache cache) {
+        this.stores = priority -> switch (priority) {
+            case UPLOAD, OPERATOR, DELETION -> new PatientStore(stores.apply(priority), pause);
+            // Their callers repeat them, and report the first failure.
+            case REBUILD, READ, READ_AHEAD -> stores.apply(priority);
+        };
         this.keys = keys;
         this.image = image;
         this.cache = cache;

@@ -21,6 +21,9 @@ final class FaultyStore implements ObjectStore {
     /** Whether the mount was lost before the running job began. */
     boolean jobBeganWithoutMount;
 
+    /** A key and a time. A round makes its further attempts in the same instant, so all of them fail. */
+    private String failing = "";
+
     private final World world;
     private final Store store;
     private final StoreInvariants invariants;
@@ -53,6 +56,7 @@ final class FaultyStore implements ObjectStore {
     @Override
     public void put(String key, Content content) throws IOException {
         mountIsLost |= losesMount;
+        failRound(key);
         Bucket bucket = reach();
         byte[] bytes = Bucket.bytesOf(content);
         invariants.changing(key, jobBeganWithoutMount);
@@ -61,6 +65,19 @@ final class FaultyStore implements ObjectStore {
             store.listLate(key);
         }
         apply(() -> bucket.objects.put(key, bytes));
+    }
+
+    /** Ends some rounds between their objects. A finished piece may then be missing, as if the mount had been lost for a while. */
+    private void failRound(String key) throws StoreException {
+        if (key.contains("/d/") && world.fault(0.03)) {
+            failing = key + world.nowMs();
+            if (key.endsWith(".summary") && world.chance(0.5)) {
+                store.bucket.delete(key.replace(".summary", ".0.log"));
+            }
+        }
+        if (failing.equals(key + world.nowMs())) {
+            throw unavailable();
+        }
     }
 
     @Override
@@ -95,6 +112,9 @@ final class FaultyStore implements ObjectStore {
     @Override
     public void get(String key, long position, long length, OutputStream target) throws IOException {
         target.write(damaged(Arrays.copyOfRange(reach().bytes(key), (int) position, (int) (position + length))));
+        if (length == 1 && key.endsWith(".log")) {
+            world.note(World.Event.KEPT_PIECE, key);
+        }
     }
 
     private byte[] damaged(byte[] bytes) {

@@ -36,6 +36,7 @@ final class World {
         COMMIT,
         PAGE,
         SEVERAL_PIECES,
+        KEPT_PIECE,
         REFUSED_COMMIT,
         EXPIRY,
         DELETED_RECORDS,
