@@ -22,6 +22,7 @@ final class Lanes implements AutoCloseable {
     private static final long IDLE_SECONDS = 30;
     private static final long STOP_MS = 2_000;
     private static final int ADMIN_THREADS = 2;
+    private static final int AHEAD_PER_READER = 3;
 
     private final Supplier<BrokerSettings> settings;
     private final Map<Lane, ThreadPoolExecutor> pools = new EnumMap<>(Lane.class);
@@ -48,6 +49,7 @@ final class Lanes implements AutoCloseable {
             case COPY, PIECES -> settings.get().getInt("remote.log.manager.copier.thread.pool.size");
             case DELETE -> settings.get().getInt("remote.log.manager.expiration.thread.pool.size");
             case READ -> settings.get().getInt("remote.log.reader.threads");
+            case READ_AHEAD -> AHEAD_PER_READER * threads(Lane.READ);
             case REBUILD -> settings.get().getInt("remote.log.manager.follower.thread.pool.size");
             case ADMIN -> ADMIN_THREADS;
         };

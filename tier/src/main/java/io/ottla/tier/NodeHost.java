@@ -146,6 +146,11 @@ final class NodeHost implements WorkerHost {
             }
 
             @Override
+            public void executeAhead(Runnable work) {
+                lanes.execute(Lane.READ_AHEAD, work);
+            }
+
+            @Override
             public void after(long delayMs, Runnable work) {
                 NodeHost.this.after(delayMs, work);
             }

@@ -71,7 +71,7 @@ final class TierNode implements AutoCloseable {
                         .map(Path::of)
                         .orElse(dataDir.resolve("tier-cache")),
                 settings.get().getLong("ottla.tier.cache.bytes"));
-        reader = new TierReader(host.forReaders(binding), folder);
+        reader = new TierReader(host.forReaders(binding), indexes, folder);
         SecureRandom random = new SecureRandom();
         worker = new TierWorker(
                 host,

@@ -1,12 +1,15 @@
 package io.ottla.tier.read;
 
+import io.ottla.actors.partition.state.DiskRoom;
 import io.ottla.storage.DetachedSegment;
 import io.ottla.storage.DetachedSegments;
 import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskReserve;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +22,7 @@ public final class CacheFolder {
     private final Path directory;
     private final long maxBytes;
     private final DetachedSegments segments;
+    private final AtomicLong loadingBytes = new AtomicLong();
     private long capacity = -1;
 
     /** Touches no file. */
@@ -51,14 +55,34 @@ public final class CacheFolder {
         }
     }
 
-    DetachedSegment load(Chunks chunks, ObjectStore store) throws IOException {
+    /** Whether so little is free that the disk's logs may have stopped taking records. */
+    boolean isNearlyFull() {
         try {
+            return disk.usableBytes(directory) < DiskRoom.marginBytes(disk.totalBytes(directory));
+        } catch (IOException failure) {
+            LOG.debug("cannot measure {}", directory, failure);
+            return false;
+        }
+    }
+
+    /** A load that a reader waits for may take half of the disk's reserve, and any other load none of it (safety rule R13). */
+    DetachedSegment load(Chunks chunks, ObjectStore store, boolean awaited) throws IOException {
+        long takenBytes = loadingBytes.addAndGet(chunks.bytes());
+        try {
+            // Somebody may have deleted the folder.
+            disk.createPrivateDirectory(directory);
+            long reserve = DiskReserve.bytesOf(disk.totalBytes(directory));
+            if (reserve > 0 && disk.usableBytes(directory) - takenBytes < (awaited ? reserve / 2 : reserve)) {
+                throw new IOException("its disk is full");
+            }
             return segments.create(
                     chunks.firstOffset(), chunks.nextOffset(), chunks.aborted(), file -> chunks.load(store, file));
         } catch (StoreException ofStore) {
             throw ofStore;
         } catch (IOException failure) {
             throw unusable(failure);
+        } finally {
+            loadingBytes.addAndGet(-chunks.bytes());
         }
     }
 

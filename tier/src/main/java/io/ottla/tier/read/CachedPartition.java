@@ -1,6 +1,7 @@
 package io.ottla.tier.read;
 
 import io.ottla.storage.DetachedSegment;
+import io.ottla.tier.state.ReadWindow;
 import io.ottla.tier.store.Priority;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,11 +18,21 @@ final class CachedPartition {
     /** By the offset that was asked for. */
     final Map<Long, Demand> demands = new HashMap<>();
 
+    /** Whether the entries of a window are being looked up. */
+    boolean fillsWindow;
+
     /** Chunks that are loaded, are being loaded, or wait for space. */
     final class Range {
         final Chunks chunks;
         final long bytes;
         final Priority priority;
+
+        /** Whether it was asked for as a part of a window. */
+        final boolean ofWindow;
+
+        /** Whether it ends an entry so small that a window may hold several. */
+        final boolean endsSmallEntry;
+
         final CompletableFuture<@Nullable Void> loaded = new CompletableFuture<>();
 
         @Nullable
@@ -29,10 +40,16 @@ final class CachedPartition {
 
         boolean readAhead;
 
-        Range(Chunks chunks, Priority priority) {
+        /** Of the reader that has come first. */
+        @Nullable
+        ReadWindow window;
+
+        Range(Chunks chunks, Demand demand, boolean endsSmallEntry) {
             this.chunks = chunks;
             this.bytes = chunks.bytes();
-            this.priority = priority;
+            this.priority = demand.priority();
+            this.ofWindow = demand.ofWindow;
+            this.endsSmallEntry = endsSmallEntry;
             ranges.put(chunks.firstOffset(), this);
         }
 
@@ -50,6 +67,9 @@ final class CachedPartition {
         /** False while it only reads ahead. */
         boolean awaited;
 
+        /** Whether it asks for a whole entry of a window. */
+        boolean ofWindow;
+
         /** Ends after the attempt under way, and after the pause that follows a failure. */
         @Nullable
         CompletableFuture<@Nullable Void> attempt;
@@ -62,6 +82,14 @@ final class CachedPartition {
             this.sinceMs = nowMs;
             this.askedMs = nowMs;
         }
+
+        Priority priority() {
+            return awaited ? Priority.READ : Priority.READ_AHEAD;
+        }
+    }
+
+    boolean hasOrLoads(long offset) {
+        return rangeOf(offset) != null || demands.containsKey(offset);
     }
 
     @Nullable

@@ -1,5 +1,7 @@
 package io.ottla.tier.read;
 
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.Manifest;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +14,14 @@ public final class IndexCache {
     /** A decoded object takes about so many times its stored size. */
     private static final int HEAP_FACTOR = 3;
 
+    /** Each takes less than 1 KiB. */
+    private static final int MAX_TIMELINES = 10_000;
+
     private final LongSupplier maxBytes;
+
+    /** Of the manifest that was added last, by partition folder. They outlast their manifests. */
+    private final Map<String, Timeline> timelines = new LinkedHashMap<>();
+
     private final Map<String, Cached> objects = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
     private long nowMs;
@@ -37,6 +46,19 @@ public final class IndexCache {
         Cached replaced = objects.put(key, added);
         bytes += added.bytes() - (replaced == null ? 0 : replaced.bytes());
         dropOldest(oldest -> bytes > maxBytes.getAsLong());
+        if (value instanceof Manifest manifest) {
+            timelines.remove(Keys.partitionOf(key));
+            timelines.put(Keys.partitionOf(key), new Timeline(key, manifest));
+            if (timelines.size() > MAX_TIMELINES) {
+                timelines.remove(timelines.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** True only if a manifest is known to have no record below the offset with a timestamp at or past this one. */
+    synchronized boolean excludes(String manifestKey, long timestampMs, long belowOffset) {
+        Timeline timeline = timelines.get(Keys.partitionOf(manifestKey));
+        return timeline != null && timeline.excludes(manifestKey, timestampMs, belowOffset);
     }
 
     /** Drops what has not been used for so long; a negative time drops nothing. */

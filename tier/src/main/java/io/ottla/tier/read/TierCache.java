@@ -15,6 +15,7 @@ import io.ottla.tier.read.CachedPartition.Demand;
 import io.ottla.tier.read.CachedPartition.Range;
 import io.ottla.tier.state.CacheSpace;
 import io.ottla.tier.state.CacheSpace.Turn;
+import io.ottla.tier.state.ReadWindow;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import io.ottla.tier.store.StoreException;
@@ -26,18 +27,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The records that a node has loaded from the store. A read never waits: a miss begins a load, which outlives the fetch and which all
- * readers share. Loads grow while a reader is sequential, and the next one begins when half of the last is read. Any thread.
+ * readers share. Loads grow while a reader is sequential, and the next one begins when half of the last is read. Small entries
+ * are loaded many at a time ({@link ReadWindow}). Any thread.
  */
 public final class TierCache {
     /** After so long without its records, a reader is told. */
     static final long PATIENCE_MS = 30_000;
 
+    private static final Logger LOG = LoggerFactory.getLogger(TierCache.class);
     private static final long MAX_LOAD_BYTES = 16 << 20;
 
     /** A load takes at most this part of the cache, so that many readers fit. */
@@ -49,6 +55,7 @@ public final class TierCache {
     private final CacheFolder folder;
     private final Map<Name, CachedPartition> partitions = new HashMap<>();
     private CacheSpace<Range> space = new CacheSpace<>(0);
+    private long maxLoadBytes;
     private boolean prepared;
     private int pending;
     private long hits;
@@ -122,11 +129,84 @@ public final class TierCache {
         boolean goesOn = range.chunks.ranges().size() > 1 || 2 * readTo >= range.bytes;
         if (!range.readAhead && goesOn && next < Math.min(localStart, pointer.end())) {
             range.readAhead = true;
-            if (partition.rangeOf(next) == null && !partition.demands.containsKey(next) && hasRoom()) {
-                Demand ahead = new Demand(next, nowMs);
-                partition.demands.put(next, ahead);
-                attempt(partition, pointer, ahead);
+            if (hasRoom()) {
+                readAhead(partition, pointer, next, false);
             }
+            moveWindow(partition, pointer, range, localStart);
+        }
+    }
+
+    private void readAhead(CachedPartition partition, TierPointer pointer, long offset, boolean ofWindow) {
+        if (!partition.hasOrLoads(offset)) {
+            Demand ahead = new Demand(offset, context.uptimeMs());
+            ahead.ofWindow = ofWindow;
+            partition.demands.put(offset, ahead);
+            attempt(partition, pointer, ahead);
+        }
+    }
+
+    /** A reader has reached this range. If it comes from the one before, it brings its window. */
+    private void moveWindow(CachedPartition partition, TierPointer pointer, Range range, long localStart) {
+        Range before = partition.rangeOf(range.chunks.firstOffset() - 1);
+        ReadWindow brought = before == null ? null : before.window;
+        boolean inOrder = brought != null && brought.isAt(range.chunks.firstOffset());
+        ReadWindow window = inOrder ? Objects.requireNonNull(brought) : new ReadWindow();
+        window.moveTo(range.chunks.nextOffset());
+        range.window = window;
+        if (!inOrder || !range.endsSmallEntry) {
+            return;
+        }
+        window.widen();
+        if (!partition.fillsWindow && hasRoomForWindows()) {
+            partition.fillsWindow = true;
+            pending++;
+            ReadWindow.Room room = window.room(maxLoadBytes);
+            context.executeAhead(() -> {
+                List<Entry> entries = entriesFrom(pointer, range.chunks.nextOffset(), localStart, room);
+                fill(partition, pointer, window, entries);
+            });
+        }
+    }
+
+    /** Waits for the store. A failure ends the list; the reader meets it again when it gets there. */
+    private List<Entry> entriesFrom(TierPointer pointer, long offset, long localStart, ReadWindow.Room room) {
+        List<Entry> entries = new ArrayList<>();
+        try {
+            context.indexes(Priority.READ_AHEAD)
+                    .catalog(pointer.manifest().orElseThrow())
+                    .visit(
+                            span -> span.nextOffset() > offset
+                                    && span.firstOffset() < Math.min(localStart, pointer.end()),
+                            entry -> entry.nextOffset() <= pointer.end()
+                                    && room.takes(entry.bytes())
+                                    && entries.add(entry));
+        } catch (IOException | RuntimeException failure) {
+            LOG.debug("cannot read ahead from offset {}", offset, failure);
+        }
+        return entries;
+    }
+
+    private synchronized void fill(
+            CachedPartition partition, TierPointer pointer, ReadWindow window, List<Entry> entries) {
+        partition.fillsWindow = false;
+        pending--;
+        for (Entry entry : entries) {
+            if (hasRoomForWindows() && window.ask(entry.firstOffset())) {
+                readAhead(partition, pointer, entry.firstOffset(), true);
+            }
+        }
+    }
+
+    /** The other half is for readers that wait. */
+    private boolean hasRoomForWindows() {
+        return pending < context.maxPending() / 2;
+    }
+
+    private void execute(boolean ofWindow, Runnable work) {
+        if (ofWindow) {
+            context.executeAhead(work);
+        } else {
+            context.execute(work);
         }
     }
 
@@ -159,8 +239,8 @@ public final class TierCache {
         CompletableFuture<@Nullable Void> attempt = new CompletableFuture<>();
         demand.attempt = attempt;
         pending++;
-        Priority priority = demand.awaited ? Priority.READ : Priority.READ_AHEAD;
-        context.execute(() -> {
+        Priority priority = demand.priority();
+        execute(demand.ofWindow, () -> {
             CompletableFuture<?> loaded;
             try {
                 loaded = locate(partition, pointer, demand, context.indexes(priority));
@@ -182,20 +262,20 @@ public final class TierCache {
             if (!prepared) {
                 prepared = true;
                 space = new CacheSpace<>(capacity);
+                maxLoadBytes = Math.min(MAX_LOAD_BYTES, capacity / LOADS_IN_CACHE);
             }
             Range known = partition.rangeOf(demand.offset);
             if (known != null) {
                 return known.loaded;
             }
             Range before = partition.rangeOf(demand.offset - 1);
+            long grown = demand.ofWindow ? entry.bytes() : before == null ? 0 : 4 * before.bytes;
             // After a failure one chunk is loaded, because the fault may lie in a later one.
-            long grown = before == null || demand.pauseMs > 0 ? 0 : 4 * before.bytes;
-            long maxBytes = Math.min(Math.min(MAX_LOAD_BYTES, capacity / LOADS_IN_CACHE), grown);
+            long maxBytes = demand.pauseMs > 0 ? 0 : Math.min(maxLoadBytes, grown);
             long below = Objects.requireNonNullElse(partition.ranges.higherKey(demand.offset), Long.MAX_VALUE);
-            Range range = partition
-            .new Range(
-                    Chunks.of(entry, summary, summary.chunkOf(demand.offset), maxBytes, below),
-                    demand.awaited ? Priority.READ : Priority.READ_AHEAD);
+            Chunks chunks = Chunks.of(entry, summary, summary.chunkOf(demand.offset), maxBytes, below);
+            boolean endsSmallEntry = chunks.nextOffset() == entry.nextOffset() && 2 * entry.bytes() <= maxLoadBytes;
+            Range range = partition.new Range(chunks, demand, endsSmallEntry);
             long nowMs = context.uptimeMs();
             Turn<Range> turn =
                     demand.awaited ? space.request(range, range.bytes, nowMs) : space.offer(range, range.bytes, nowMs);
@@ -209,22 +289,40 @@ public final class TierCache {
     }
 
     private void carryOut(Turn<Range> turn) {
+        List<DetachedSegment> files = forget(turn.evicted());
+        if (!files.isEmpty()) {
+            context.execute(() -> files.forEach(folder::delete));
+        }
+        turn.admitted().forEach(range -> execute(range.ofWindow, () -> load(range)));
+    }
+
+    /** Returns the files to delete. */
+    private static List<DetachedSegment> forget(List<Range> evicted) {
         List<DetachedSegment> files = new ArrayList<>();
-        for (Range range : turn.evicted()) {
+        for (Range range : evicted) {
             range.forget();
             Optional.ofNullable(range.file).ifPresent(files::add);
             range.file = null;
         }
-        if (!files.isEmpty()) {
-            context.execute(() -> files.forEach(folder::delete));
+        return files;
+    }
+
+    /** On a disk that is nearly full, the cache keeps only what readers still need (safety rule R13). Waits for the disk. */
+    private void relieveDisk() {
+        if (usage().bytes() > 0 && folder.isNearlyFull()) {
+            List<DetachedSegment> files;
+            synchronized (this) {
+                files = forget(space.dropSpent(context.uptimeMs()));
+            }
+            files.forEach(folder::delete);
         }
-        turn.admitted().forEach(range -> context.execute(() -> load(range)));
     }
 
     private void load(Range range) {
         try {
+            relieveDisk();
             DetachedSegment file =
-                    folder.load(range.chunks, context.indexes(range.priority).store());
+                    folder.load(range.chunks, context.indexes(range.priority).store(), range.priority == Priority.READ);
             synchronized (this) {
                 range.file = file;
                 space.loaded(range, context.uptimeMs());
@@ -272,7 +370,12 @@ public final class TierCache {
     }
 
     /** Forgets the demands that nobody repeats, and admits loads for which ranges have aged enough. To be called about once a second. */
-    public synchronized void tend() {
+    public void tend() {
+        relieveDisk();
+        tendDemands();
+    }
+
+    private synchronized void tendDemands() {
         long nowMs = context.uptimeMs();
         carryOut(space.next(nowMs));
         for (CachedPartition partition : partitions.values()) {
@@ -292,6 +395,15 @@ public final class TierCache {
                         name.partition().topicPartition(),
                         "cannot read offset " + demand.offset + ": " + demand.trouble,
                         nowMs - demand.sinceMs))));
+    }
+
+    /** Reports why the last attempt has failed, for each partition with a reader that waits or has just given up. */
+    synchronized void failures(BiConsumer<TopicIdPartition, String> found) {
+        partitions.forEach((name, partition) -> partition.demands.values().stream()
+                .filter(demand ->
+                        demand.awaited && (demand.pauseMs > 0 || demand.askedMs - demand.sinceMs >= PATIENCE_MS))
+                .findFirst()
+                .ifPresent(demand -> found.accept(name.partition(), demand.trouble)));
     }
 
     /** The figures now. */

@@ -10,6 +10,8 @@ import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +24,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /** Serves a node's reads and searches by time from the store. Any thread; no method waits. */
 public final class TierReader {
     private final ReadContext context;
+    private final IndexCache indexes;
     private final TierCache cache;
     private final AtomicInteger searches = new AtomicInteger();
 
@@ -31,7 +34,8 @@ public final class TierReader {
     private record Failed(String reason, long atMs) {}
 
     /** A reader with an empty cache in this folder. */
-    public TierReader(ReadContext context, CacheFolder folder) {
+    public TierReader(ReadContext context, IndexCache indexes, CacheFolder folder) {
+        this.indexes = indexes;
         this.context = context;
         this.cache = new TierCache(context, folder);
     }
@@ -62,7 +66,11 @@ public final class TierReader {
 
     private CompletionStage<Optional<OffsetAndTimestamp>> search(
             TopicIdPartition id, TierPointer pointer, long leastMs, long localStart, Question question) {
-        if (leastMs > pointer.totals().newestMs()) {
+        // An answer that lies on the disk must not need the store (safety rule T11).
+        if (leastMs > pointer.totals().newestMs()
+                || pointer.manifest()
+                        .filter(name -> indexes.excludes(name.key(), leastMs, localStart))
+                        .isPresent()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         if (searches.incrementAndGet() > context.maxPending()) {
@@ -94,6 +102,14 @@ public final class TierReader {
     public void tend() {
         cache.tend();
         failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.PATIENCE_MS);
+    }
+
+    /** Why the last read or search has failed, for each partition with such a failure in the last 30 s. */
+    public Map<TopicIdPartition, String> failures() {
+        Map<TopicIdPartition, String> found = new HashMap<>();
+        failed.forEach((id, one) -> found.put(id, one.reason()));
+        cache.failures(found::put);
+        return found;
     }
 
     /** Reports the partitions that cannot be read or searched. */

@@ -21,7 +21,7 @@ public final class CacheSpace<R> {
     private static final long UNREAD_MS = 2_000;
 
     /** What a file costs at least, so that the number of ranges is bounded too. */
-    private static final long LEAST_BYTES = 64 * 1024;
+    static final long LEAST_BYTES = 64 * 1024;
 
     private final long capacity;
     private final Map<R, Held> held = new LinkedHashMap<>(16, 0.75f, true);

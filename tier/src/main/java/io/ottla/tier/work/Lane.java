@@ -12,6 +12,8 @@ public enum Lane {
     DELETE,
     /** Loads and searches for readers. */
     READ,
+    /** The small entries that are loaded ahead of readers. */
+    READ_AHEAD,
     /** Handovers for replicas. */
     REBUILD,
     /** What an operator asks for. */

@@ -73,9 +73,9 @@ final class NodeProcess implements WorkerHost {
         this.directory = LogDirectory.open(node.disk, LOGS, LogDirectoryOptions.DEFAULT);
         this.store = new FaultyStore(cluster, this);
         long indexBytes = world.oneOf(List.of(0, 10_000, 1 << 20));
-        this.binding = new StoreBinding(
-                priority -> store, pauseMs -> {}, cluster.store.keys, this::image, new IndexCache(() -> indexBytes));
-        this.reads = new NodeReads(this);
+        IndexCache indexes = new IndexCache(() -> indexBytes);
+        this.binding = new StoreBinding(priority -> store, pauseMs -> {}, cluster.store.keys, this::image, indexes);
+        this.reads = new NodeReads(this, indexes);
         LongSupplier stamps = world.breaks(BrokenRule.STAMPS_REPEAT) ? () -> 7 : world.random::nextLong;
         this.worker = new TierWorker(this, binding, new Round.Tools(cluster.shape.sizes(), Runnable::run, stamps));
     }

@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.RemoteLog;
 import io.ottla.storage.simulated.InMemoryDisk;
 import io.ottla.tier.read.CacheFolder;
+import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.ReadContext;
 import io.ottla.tier.read.TierReader;
@@ -22,11 +23,11 @@ final class NodeReads implements ReadContext {
     private final InMemoryDisk disk = new InMemoryDisk();
     private final TierReader reader;
 
-    NodeReads(NodeProcess process) {
+    NodeReads(NodeProcess process, IndexCache indexes) {
         this.process = process;
         this.world = process.cluster.world;
-        this.reader =
-                new TierReader(this, new CacheFolder(disk, Path.of("/cache"), process.cluster.shape.cacheBytes()));
+        this.reader = new TierReader(
+                this, indexes, new CacheFolder(disk, Path.of("/cache"), process.cluster.shape.cacheBytes()));
     }
 
     RemoteLog records(TopicIdPartition id, TierPointer pointer) {
@@ -59,6 +60,12 @@ final class NodeReads implements ReadContext {
     }
 
     @Override
+    public void executeAhead(Runnable work) {
+        world.seen.add(World.Event.WINDOW);
+        process.execute(Lane.READ_AHEAD, work);
+    }
+
+    @Override
     public void after(long delayMs, Runnable work) {
         process.after(delayMs, work);
     }
@@ -70,6 +77,6 @@ final class NodeReads implements ReadContext {
 
     @Override
     public int maxPending() {
-        return 4;
+        return 8;
     }
 }

@@ -41,6 +41,7 @@ final class World {
         EXPIRY,
         DELETED_RECORDS,
         REMOTE_READ,
+        WINDOW,
         REMOTE_ABORT,
         REMOTE_SEARCH,
         DUPLICATE,
