@@ -43,7 +43,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
     private static final String NO_STORE =
             "it has no store: set " + TierSettings.SYSTEM_ENABLE + "=true and " + TierSettings.URL;
 
-    /** What one broker tells. */
+    /** What one broker tells. {@code deletions} has all its problems with a store that it has found. */
     record Share(@Nullable String store, @Nullable String deletions, List<TierStatus.PartitionRow> partitions) {}
 
     Share own(Optional<String> topic) {
@@ -54,11 +54,26 @@ record StatusCollector(TierContext context, PeerClient peers) {
         WorkStatus status = work.get();
         return new Share(
                 status.store().map(Blockage::text).orElse(null),
-                status.deletions().map(one -> "it cannot delete: " + one.text()).orElse(null),
+                otherProblems(status),
                 status.partitions().stream()
                         .filter(one -> topic.map(one.id().topic()::equals).orElse(true))
                         .map(one -> row(one, status.store()))
                         .toList());
+    }
+
+    /** The text names no topic, because the caller may not be allowed to see it. */
+    private @Nullable String otherProblems(WorkStatus status) {
+        Map<TopicIdPartition, String> reads =
+                context.admin().get().map(TierAdmin::failingReads).orElse(Map.of());
+        List<String> problems = new ArrayList<>();
+        reads.values().stream()
+                .sorted()
+                .findFirst()
+                .ifPresent(reason -> problems.add("it cannot read " + reads.size()
+                        + (reads.size() == 1 ? " partition: " : " partitions, such as: ") + reason));
+        status.deletions().ifPresent(one -> problems.add("it cannot delete: " + one.text()));
+        status.backlog().ifPresent(one -> problems.add(one.text()));
+        return problems.isEmpty() ? null : String.join("; ", problems);
     }
 
     private TierStatus.PartitionRow row(PartitionStatus status, Optional<Blockage> store) {

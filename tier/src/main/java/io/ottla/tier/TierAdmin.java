@@ -12,8 +12,10 @@ import io.ottla.tier.work.Lane;
 import io.ottla.tier.work.WorkStatus;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.TopicIdPartition;
 
 /** What operators see of a node's tiered storage, and what they do with it. No method blocks. A stage that fails names the cause. */
 public final class TierAdmin {
@@ -31,6 +33,11 @@ public final class TierAdmin {
     /** This node's requests to the store so far. */
     public List<StoreTraffic.Count> traffic() {
         return node.gate.traffic().counts();
+    }
+
+    /** Why this node's reads from the store fail, by partition. A failure counts until a read succeeds, or for 30 s. */
+    public Map<TopicIdPartition, String> failingReads() {
+        return node.reader.failures();
     }
 
     /** The figures of this node's cache. */

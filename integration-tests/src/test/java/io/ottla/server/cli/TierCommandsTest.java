@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -254,6 +256,25 @@ class TierCommandsTest {
         }
     }
 
+    private void statusShowsFailingReads(Operator operator, TieredTopic topic) throws Exception {
+        Path piece = TieredTopic.files(topic.folderIn(folder.resolve("store")), ".log")
+                .get(0);
+        Path hidden = Files.move(piece, folder.resolve("hidden"));
+        try (var reader = topic.consumerAt(0, IsolationLevel.READ_UNCOMMITTED)) {
+            await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
+                assertThat(reader.poll(Duration.ofMillis(50))).isEmpty();
+                assertThat(operator.tier(1, 0, "status"))
+                        .contains(
+                                "it cannot read 1 partition",
+                                piece.getFileName().toString());
+            });
+            Files.move(hidden, piece);
+            topic.readTo(reader, 1);
+        }
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(operator.tier(1, 0, "status")).doesNotContain("cannot read"));
+    }
+
     private void checkFindsFaults(Operator operator, Path topic) throws IOException {
         Path piece = TieredTopic.files(topic, ".log").get(1);
         byte[] whole = Files.readAllBytes(piece);
@@ -291,6 +312,7 @@ class TierCommandsTest {
             TieredTopic topic = TieredTopic.create(cluster, admin, "events", List.of(1))
                     .write(0, 1_000)
                     .flushToStore();
+            statusShowsFailingReads(operator, topic);
             Path journal = journalOf(admin);
             cluster.stopBroker(1);
             copy(journal, folder.resolve("backup"));

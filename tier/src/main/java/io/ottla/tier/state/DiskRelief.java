@@ -2,6 +2,7 @@ package io.ottla.tier.state;
 
 import io.ottla.storage.LocalSegment;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,21 @@ public final class DiskRelief {
             orders.put(one.getKey(), new Order(trim == null ? 0 : trim.trimBelow(), active.baseOffset()));
         }
         return orders;
+    }
+
+    /** Whether the disk stays above its limit only because the store lacks sealed segments. */
+    public static boolean awaitsStore(Collection<LocalLog> replicas, Disk disk, int percent) {
+        long surplus = disk.surplus(percent);
+        long lacking = 0;
+        for (LocalLog log : replicas) {
+            long stored =
+                    log.trimmable().stream().mapToLong(LocalSegment::bytes).sum();
+            surplus -= stored;
+            lacking += log.config().copies()
+                    ? log.sealed().stream().mapToLong(LocalSegment::bytes).sum() - stored
+                    : 0;
+        }
+        return surplus > 0 && lacking >= surplus;
     }
 
     /** Small segments make many small objects, but together they must never take the room that is left. */

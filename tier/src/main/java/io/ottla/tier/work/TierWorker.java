@@ -12,6 +12,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.TieredView;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.tier.copy.Round;
+import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.DiskRelief;
 import io.ottla.tier.state.LocalLog;
 import java.nio.file.Path;
@@ -62,6 +63,7 @@ public final class TierWorker {
     private final CompletableFuture<@Nullable Void> firstListings = new CompletableFuture<>();
     private final Set<TopicIdPartition> unreadable = new HashSet<>();
     private Set<Path> fullDisks = Set.of();
+    private volatile Optional<Blockage> backlog = Optional.empty();
     private MetadataImage placement = MetadataImage.EMPTY;
     private Set<Uuid> placedTopics = Set.of();
     private @Nullable BrokerSettings settings;
@@ -278,6 +280,7 @@ public final class TierWorker {
         }
         int percent = host.settings().getInt("ottla.tier.disk.percent");
         Set<Path> full = new HashSet<>();
+        List<Path> behind = new ArrayList<>();
         byDirectory.forEach((directory, views) -> host.disk(directory)
                 .filter(disk ->
                         disk.surplus(percent) > 0 || disk.activeSurplus(activeBytes(views.values()), percent) > 0)
@@ -287,11 +290,16 @@ public final class TierWorker {
                     }
                     Map<TopicIdPartition, LocalLog> logs = new LinkedHashMap<>();
                     views.forEach((id, view) -> localLog(id, view).ifPresent(log -> logs.put(id, log)));
+                    if (DiskRelief.awaitsStore(logs.values(), disk, percent)) {
+                        behind.add(directory);
+                    }
                     DiskRelief.orders(logs, disk, percent)
                             .forEach((id, order) ->
                                     host.trim(id, new Partition.Trim(order.trimBelow(), order.rollAt())));
                 }));
         fullDisks = full;
+        long sinceMs = backlog.map(Blockage::sinceMs).orElse(host.uptimeMs());
+        backlog = behind.stream().sorted().findFirst().map(directory -> WorkStatus.backlogOf(directory, sinceMs));
     }
 
     private static long activeBytes(Collection<LogView> views) {
@@ -323,6 +331,7 @@ public final class TierWorker {
         return new WorkStatus(
                 shared.keeper().trouble(),
                 janitor.trouble(),
+                backlog.filter(one -> one.isWorrying(host.uptimeMs())),
                 led,
                 lag.entries(),
                 lag.bytes(),

@@ -5,6 +5,7 @@ import static io.ottla.tier.state.Replicas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,18 @@ class DiskReliefTest {
     @Test
     void nothingGoesThatTheStoreLacks() {
         assertThat(orders(1_750, 0, 10)).containsOnly(entry("b", new DiskRelief.Order(10, LocalLog.NO_ROLL)));
+    }
+
+    @Test
+    void theStoreIsBlamedOnlyIfCopyingWouldBringTheDiskWithinItsLimit() {
+        DiskRelief.Disk disk = new DiskRelief.Disk(1_750, 2_000);
+
+        assertThat(DiskRelief.awaitsStore(List.of(log(keeping(-1, -1), 10)), disk, 75))
+                .isTrue();
+        assertThat(DiskRelief.awaitsStore(List.of(log(keeping(-1, -1), 40)), disk, 75))
+                .isFalse();
+        assertThat(DiskRelief.awaitsStore(List.of(log(keeping(-1, -1), 10)), disk, 50))
+                .isFalse();
     }
 
     @Test
