@@ -32,12 +32,14 @@ final class Failures {
     private final S3Settings where;
     private final String what;
     private final String key;
+    private final boolean writes;
 
     /** For a request that does {@code verb} to this key. */
     Failures(S3Settings where, String verb, String key) {
         this.where = where;
         this.what = "cannot " + verb + " " + where.url(key) + ": ";
         this.key = key;
+        this.writes = verb.equals("write");
     }
 
     StoreException of(Exchanges.Exchange exchange, Exception failure) {
@@ -93,7 +95,7 @@ final class Failures {
     private StoreException ofError(SdkHttpResponse answer, String code) {
         int status = answer.statusCode();
         String said = " (" + (status + " " + code).strip() + ")";
-        if (status == 503 || status == 429 || code.equals("SlowDown")) {
+        if (status == 503 || status == 429 || code.equals("SlowDown") || code.endsWith("ThrottlingException")) {
             return because(Kind.THROTTLED, where.endpoint() + " asks for fewer requests" + said);
         }
         if (status == 416) {
@@ -116,6 +118,9 @@ final class Failures {
                         Kind.REFUSED,
                         "has the bucket in " + region.orElse("another region") + ", not in " + where.region(),
                         REGION);
+            case "InvalidStorageClass" -> ofServer(Kind.REFUSED, "refuses the storage class", PutOptions.STORAGE_CLASS);
+            case "InvalidObjectState" ->
+                ofServer(Kind.REFUSED, "has archived the object", "the bucket's lifecycle rules");
             case "BadDigest", "XAmzContentSHA256Mismatch" ->
                 because(Kind.DAMAGED, where.endpoint() + " has received other bytes than were sent" + said);
             case "RequestTimeout" -> StoreException.timeout(what + where.endpoint() + " has failed" + said);
@@ -131,9 +136,15 @@ final class Failures {
         if (code.isEmpty()) {
             return ofServer(Kind.REFUSED, "does not answer like an S3 server" + said, ENDPOINT);
         }
+        String encryption = PutOptions.SSE + " and " + PutOptions.KMS_KEY;
+        if (code.regionMatches(true, 0, "kms", 0, 3)) {
+            return ofServer(Kind.REFUSED, "cannot use the KMS key" + said, encryption);
+        }
+        // A bucket's policy may demand an encryption that the settings lack.
+        String ofWrites = writes ? ", and " + encryption : "";
         return status == 401 || status == 403
-                ? ofServer(Kind.REFUSED, "denies access" + said, ACCESS_KEY + " and its permissions")
-                : ofServer(Kind.REFUSED, "refuses the request" + said, URL + " and " + ENDPOINT);
+                ? ofServer(Kind.REFUSED, "denies access" + said, ACCESS_KEY + " and its permissions" + ofWrites)
+                : ofServer(Kind.REFUSED, "refuses the request" + said, URL + " and " + ENDPOINT + ofWrites);
     }
 
     private StoreException failing(String said) {
@@ -169,7 +180,7 @@ final class Failures {
     }
 
     private static boolean isWord(String text) {
-        return text.matches("[\\w.-]{1,64}");
+        return text.matches("[\\w.:-]{1,64}");
     }
 
     private static boolean causedBy(Throwable failure, Class<? extends Throwable> type) {

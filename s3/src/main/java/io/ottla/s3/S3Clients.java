@@ -1,6 +1,7 @@
 package io.ottla.s3;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.time.Uptime;
 import io.ottla.text.TextFiles;
 import io.ottla.tier.store.StoreException;
 import java.io.ByteArrayInputStream;
@@ -18,10 +19,8 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -93,24 +92,7 @@ final class S3Clients {
         if (settings.getString(S3Settings.CREDENTIALS).strip().equalsIgnoreCase("chain")) {
             return DefaultCredentialsProvider.builder().build();
         }
-        String access =
-                S3Settings.text(settings, S3Settings.ACCESS_KEY).orElseThrow(() -> missing(S3Settings.ACCESS_KEY));
-        if (!access.matches("\\p{Graph}+")) {
-            throw S3Settings.wrong(S3Settings.ACCESS_KEY + " has a space or a character outside of ASCII");
-        }
-        try {
-            String secret = settings.findSecret(S3Settings.SECRET_KEY)
-                    .map(String::strip)
-                    .filter(value -> !value.isEmpty())
-                    .orElseThrow(() -> missing(S3Settings.SECRET_KEY));
-            return StaticCredentialsProvider.create(AwsBasicCredentials.create(access, secret));
-        } catch (IllegalArgumentException unresolved) {
-            throw S3Settings.wrong("cannot read " + S3Settings.SECRET_KEY + ": " + unresolved.getMessage());
-        }
-    }
-
-    private static StoreException missing(String name) {
-        return S3Settings.wrong(name + " is not set; set both keys, or " + S3Settings.CREDENTIALS + "=chain");
+        return new AccessKeys(settings, Uptime::ms);
     }
 
     private static TrustManagerFactory trusting(String file) throws StoreException {

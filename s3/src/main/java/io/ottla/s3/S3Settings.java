@@ -14,7 +14,14 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.endpoints.S3EndpointProvider;
 
 /** Where the bucket is, and how to reach it. The prefix is empty or ends with a slash. */
-record S3Settings(String bucket, String prefix, URI endpoint, String region, boolean pathStyle, Duration timeout) {
+record S3Settings(
+        String bucket,
+        String prefix,
+        URI endpoint,
+        String region,
+        boolean pathStyle,
+        Duration timeout,
+        PutOptions puts) {
     static final String URL = "ottla.tier.url";
     static final String ENDPOINT = "ottla.tier.s3.endpoint";
     static final String REGION = "ottla.tier.s3.region";
@@ -52,7 +59,8 @@ record S3Settings(String bucket, String prefix, URI endpoint, String region, boo
                 settings.given().getOrDefault(PATH_STYLE, "").isBlank()
                         ? endpoint.isPresent()
                         : settings.getBoolean(PATH_STYLE),
-                Duration.ofMillis(settings.getInt(TIMEOUT)));
+                Duration.ofMillis(settings.getInt(TIMEOUT)),
+                PutOptions.read(settings));
     }
 
     private static URI endpoint(String text) throws StoreException {

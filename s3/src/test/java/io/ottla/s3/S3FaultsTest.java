@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -103,6 +104,8 @@ class S3FaultsTest {
         "400, RequestTimeout, UNAVAILABLE, has failed",
         "400, BadDigest, DAMAGED, other bytes",
         "403, AccessDenied, REFUSED, its permissions",
+        "400, KMS.Disabled, REFUSED, ottla.tier.s3.sse.kms.key.id",
+        "403, InvalidObjectState, REFUSED, lifecycle rules",
         "403, RequestTimeTooSkewed, REFUSED, the clocks",
         "301, PermanentRedirect, REFUSED, 'in eu-west-1, not in us-east-1; check ottla.tier.s3.region'",
         "404, '', REFUSED, does not answer like an S3 server"
@@ -288,6 +291,33 @@ class S3FaultsTest {
         open(secure).put("a/b", BYTES);
 
         assertThat(seen).containsExactly("/bucket/prefix/a/b", "Uonfc331cyb83SJZevsfrA==", "010203", false);
+    }
+
+    @Test
+    void allObjectsAreEncryptedAndPiecesGetTheStorageClass() throws IOException {
+        List<String> seen = new CopyOnWriteArrayList<>();
+        plain.answer(200, "", "ETag", "\"1\"");
+        HttpHandler answer = plain.handler;
+        plain.handler = exchange -> {
+            Stream.of("server-side-encryption", "server-side-encryption-aws-kms-key-id", "storage-class")
+                    .forEach(name -> seen.add(exchange.getRequestHeaders().getFirst("x-amz-" + name)));
+            answer.handle(exchange);
+        };
+        ObjectStore store = open(
+                plain,
+                PutOptions.SSE,
+                "aws:kms",
+                PutOptions.KMS_KEY,
+                "alias/a",
+                PutOptions.STORAGE_CLASS,
+                "standard_ia");
+
+        store.put("d/a.0.log", BYTES);
+        store.put("m/a", BYTES);
+        open(plain).put("d/a.0.log", BYTES);
+
+        assertThat(seen)
+                .containsExactly("aws:kms", "alias/a", "STANDARD_IA", "aws:kms", "alias/a", null, null, null, null);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.GivenSettings;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.net.URI;
@@ -13,11 +14,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /** No test here makes a request. */
 class S3SettingsTest {
@@ -46,6 +51,9 @@ class S3SettingsTest {
         "ottla.tier.s3.access.key, ''",
         "ottla.tier.s3.access.key, a b",
         "ottla.tier.s3.secret.key, ''",
+        "ottla.tier.s3.sse.kms.key.id, without-encryption",
+        "ottla.tier.s3.storage.class, glacier",
+        "ottla.tier.s3.storage.class, a b",
         "ottla.tier.s3.ca.file, DIR/none.pem",
         "ottla.tier.s3.ca.file, DIR/empty.pem",
         "ottla.tier.s3.ca.file, DIR/text.pem",
@@ -79,7 +87,39 @@ class S3SettingsTest {
         S3Settings read =
                 S3Settings.read(URI.create("s3://bucket/a/b/"), BrokerSettings.of(Map.of(S3Settings.REGION, region)));
 
-        assertThat(read).isEqualTo(new S3Settings("bucket", "a/b/", endpoint, region, false, Duration.ofMinutes(1)));
+        assertThat(read)
+                .isEqualTo(new S3Settings(
+                        "bucket",
+                        "a/b/",
+                        endpoint,
+                        region,
+                        false,
+                        Duration.ofMinutes(1),
+                        new PutOptions(Optional.empty(), Optional.empty(), Optional.empty())));
+    }
+
+    @Test
+    void keysInAFileAreFollowedAndOutlastItsAbsence() throws IOException {
+        Path file = Files.writeString(dir.resolve("keys"), "access=old\nsecret=first\n");
+        BrokerSettings settings = BrokerSettings.of(GivenSettings.prepare(Map.of(
+                "config.providers",
+                "file",
+                "config.providers.file.class",
+                FileConfigProvider.class.getName(),
+                S3Settings.ACCESS_KEY,
+                "${file:" + file + ":access}",
+                S3Settings.SECRET_KEY,
+                "${file:" + file + ":secret}")));
+        AtomicLong nowMs = new AtomicLong();
+        AccessKeys keys = new AccessKeys(settings, nowMs::get);
+
+        Files.delete(file);
+        nowMs.addAndGet(1_000);
+        assertThat(keys.resolveCredentials()).isEqualTo(AwsBasicCredentials.create("old", "first"));
+
+        Files.writeString(file, "access=new\nsecret=second\n");
+        nowMs.addAndGet(1_000);
+        assertThat(keys.resolveCredentials()).isEqualTo(AwsBasicCredentials.create("new", "second"));
     }
 
     @Test

@@ -158,11 +158,19 @@ public final class BrokerSettings {
      * @throws IllegalArgumentException if that reference cannot be resolved
      */
     public Optional<String> findSecret(String name) {
+        return followed(name, values.findSecret(name));
+    }
+
+    /** The same for a setting of type STRING that may refer to the file of a key. */
+    public Optional<String> findFollowed(String name) {
+        return followed(name, values.findString(name));
+    }
+
+    private Optional<String> followed(String name, Optional<String> found) {
         ProviderReferences references = new ProviderReferences(given);
         try {
-            return values.findSecret(name)
-                    .map(secret -> references.isFollowed(name, secret) ? references.resolve(name, secret) : secret)
-                    .filter(secret -> !secret.isEmpty());
+            return found.map(value -> references.isFollowed(name, value) ? references.resolve(name, value) : value)
+                    .filter(value -> !value.isEmpty());
         } catch (SettingsException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -28,8 +28,12 @@ final class ProviderReferences {
     private static final Pattern REFERENCE = ConfigTransformer.DEFAULT_PATTERN;
     private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\{\\w+}");
     private static final int UNDECODABLE = 0xFFFD;
-    private static final Set<String> RENEWED =
-            Set.of("ssl.keystore.key", "ssl.keystore.certificate.chain", "ssl.truststore.certificates");
+    private static final Set<String> RENEWED = Set.of(
+            "ssl.keystore.key",
+            "ssl.keystore.certificate.chain",
+            "ssl.truststore.certificates",
+            "ottla.tier.s3.access.key",
+            "ottla.tier.s3.secret.key");
     private static final Set<String> FILE_PROVIDERS =
             Set.of(FileConfigProvider.class.getName(), DirectoryConfigProvider.class.getName());
 

@@ -26,6 +26,9 @@ public final class S3Server implements AutoCloseable {
     /** The bucket that exists. */
     public static final String BUCKET = "tier";
 
+    /** The one KMS key that MinIO has. */
+    public static final String KMS_KEY = "tier-key";
+
     private static final String ACCESS_KEY = "ottla";
     private static final String SECRET_KEY = "ottla-secret";
 
@@ -71,6 +74,7 @@ public final class S3Server implements AutoCloseable {
                         "MINIO_ROOT_USER", ACCESS_KEY,
                         "MINIO_ROOT_PASSWORD", SECRET_KEY,
                         "MINIO_SITE_REGION", "us-east-1",
+                        "MINIO_KMS_SECRET_KEY", KMS_KEY + ":" + "A".repeat(43) + "=",
                         "MINIO_UPDATE", "off",
                         "MINIO_BROWSER", "off",
                         "MINIO_CALLHOME_ENABLE", "off",

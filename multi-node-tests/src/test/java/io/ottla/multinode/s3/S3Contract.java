@@ -116,9 +116,12 @@ abstract class S3Contract extends ObjectStoreContract {
         }
     }
 
-    private ObjectStore openWith(String setting, String value) throws IOException {
+    ObjectStore openWith(String setting, String value, String... more) throws IOException {
         Map<String, String> settings = server.settings();
         settings.put(setting, value);
+        for (int at = 0; at < more.length; at += 2) {
+            settings.put(more[at], more[at + 1]);
+        }
         return S3Store.open(URI.create(settings.get("ottla.tier.url")), BrokerSettings.of(settings));
     }
 }

@@ -77,6 +77,11 @@ public record Keys(String clusterId) {
         return stem + "." + number + ".log";
     }
 
+    /** Whether a key is a piece's. */
+    public static boolean isPiece(String key) {
+        return key.endsWith(".log");
+    }
+
     /** The summary of an entry. */
     public static String summary(String stem) {
         return stem + ".summary";
