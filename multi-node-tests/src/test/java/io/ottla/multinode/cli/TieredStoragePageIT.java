@@ -8,12 +8,17 @@ import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.Requirement;
 import io.ottla.multinode.harness.S3Server;
 import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,21 +33,38 @@ class TieredStoragePageIT {
             NODE=
             stop() { if [ -n "$NODE" ]; then kill "$NODE"; wait "$NODE" || true; fi; }
             trap stop EXIT
+            started() { :; }
             ottla() {
               case $1 in
                 dev)
                   stop
                   "$LAUNCHER" "$@" --kafka "$KAFKA" --http "$HTTP" --akka "$AKKA" > "$3.log" 2>&1 &
                   NODE=$!
-                  until curl -sf --noproxy '*' "http://$HTTP/health/ready" > /dev/null; do kill -0 "$NODE"; sleep 0.1; done ;;
+                  until curl -sf --noproxy '*' "http://$HTTP/health/ready" > /dev/null; do kill -0 "$NODE"; sleep 0.1; done
+                  started ;;
                 tier) "$LAUNCHER" "$@" --url "http://$HTTP" ;;
                 *) "$LAUNCHER" "$@" --bootstrap "$KAFKA" ;;
               esac
             }
             """;
 
+    /** The first node starts with a key that the server does not know, and gets the right one while it runs. */
+    private static final String REPLACE_THE_KEY = """
+            status() { until curl -sf --noproxy '*' "http://$HTTP/tier/status" | grep -E "$1" > /dev/null; do sleep 0.1; done; }
+            started() {
+              if [ -f new-keys ]; then
+                status 'does not know the access key'
+                mv new-keys keys
+                status '"found_store" ?: ?true'
+              fi
+            }
+            """;
+
     private static final String DIRECTORY =
             "--set remote.log.storage.system.enable=true --set ottla.tier.url=file://$PWD/store";
+
+    /** MinIO has no other class beside STANDARD. */
+    private static final String MINIO_CLASS = "REDUCED_REDUNDANCY";
 
     @TempDir
     private Path folder;
@@ -50,27 +72,58 @@ class TieredStoragePageIT {
     @Test
     @Tag("long")
     void doesWhatItSays() throws IOException {
-        follow(page());
+        follow("", page());
     }
 
     @Test
     void doesTheSameWithItsSettingsForS3() throws IOException {
         try (S3Server minio = new S3Server(S3Server.Program.MINIO, Files.createDirectory(folder.resolve("minio")))) {
             Map<String, String> server = minio.settings();
-            String options = QueuesPageIT.blocks(page(), "properties")
-                    .get(0)
+            String page = page();
+            String section = page.substring(page.indexOf("\n## S3"), page.indexOf("\n## Who may read"));
+            Properties settings = new Properties();
+            settings.load(new StringReader(String.join("", QueuesPageIT.blocks(section, "properties"))
                     .replace("s3://bucket", "s3://" + S3Server.BUCKET)
                     .replace("eu-central-1", "us-east-1")
-                    .replace("ACCESS_KEY", server.get("ottla.tier.s3.access.key"))
-                    .replace("SECRET_KEY", server.get("ottla.tier.s3.secret.key"))
                     .replace("https://minio.example.com:9000", server.get("ottla.tier.s3.endpoint"))
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .collect(Collectors.joining(" --set ", "--set ", ""));
+                    .replace("/etc/ottla/s3-keys", folder.resolve("keys").toString())
+                    .replace("KMS_KEY_ID", S3Server.KMS_KEY)
+                    .replace("STANDARD_IA", MINIO_CLASS)));
+            String options = settings.stringPropertyNames().stream()
+                    .map(name -> "--set '" + name + "=" + settings.getProperty(name) + "'")
+                    .collect(Collectors.joining(" "));
+            String keys = Pattern.compile("`(\\w+=[A-Z]+_KEY)`")
+                    .matcher(section)
+                    .results()
+                    .map(line -> line.group(1))
+                    .collect(Collectors.joining("\n"));
+            Files.writeString(folder.resolve("keys"), keys);
+            Files.writeString(
+                    folder.resolve("new-keys"),
+                    keys.replace("ACCESS_KEY", server.get("ottla.tier.s3.access.key"))
+                            .replace("SECRET_KEY", server.get("ottla.tier.s3.secret.key")));
 
-            follow(page().replace(DIRECTORY, options));
+            follow(REPLACE_THE_KEY, page.replace(DIRECTORY, options));
 
             assertThat(folder.resolve("store")).isEmptyDirectory();
+            assertEncryptedWithClass(folder.resolve("minio/data").resolve(S3Server.BUCKET));
+        }
+    }
+
+    /** MinIO keeps the headers of each object in a file xl.meta. */
+    private static void assertEncryptedWithClass(Path bucket) throws IOException {
+        try (Stream<Path> files = Files.walk(bucket)) {
+            List<Path> objects = files.filter(file -> file.endsWith("xl.meta")).toList();
+            assertThat(objects).anyMatch(file -> file.getParent().toString().endsWith(".log"));
+            for (Path object : objects) {
+                String headers = Files.readString(object, StandardCharsets.ISO_8859_1);
+                assertThat(headers.contains("Encryption-Kms-Sealed-Key"))
+                        .as("%s is encrypted", object)
+                        .isTrue();
+                assertThat(headers.contains(MINIO_CLASS))
+                        .as("%s has the class", object)
+                        .isEqualTo(object.getParent().toString().endsWith(".log"));
+            }
         }
     }
 
@@ -78,12 +131,16 @@ class TieredStoragePageIT {
         return Files.readString(Build.source("docs/tiered-storage.md"));
     }
 
-    private void follow(String page) {
+    private void follow(String functions, String page) {
         Requirement.program("curl");
         List<String> addresses = FreePorts.addresses(3);
 
         String output = ClientProcess.command(
-                        "bash", "-euo", "pipefail", "-c", OTTLA + String.join("\n", QueuesPageIT.blocks(page, "sh")))
+                        "bash",
+                        "-euo",
+                        "pipefail",
+                        "-c",
+                        OTTLA + functions + String.join("\n", QueuesPageIT.blocks(page, "sh")))
                 .environment("FOLDER", folder.toString())
                 .environment("KAFKA", addresses.get(0))
                 .environment("HTTP", addresses.get(1))

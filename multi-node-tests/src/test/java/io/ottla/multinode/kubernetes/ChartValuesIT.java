@@ -169,6 +169,18 @@ class ChartValuesIT {
     }
 
     @Test
+    void rendersTheManualsValuesForABucket() {
+        String page = Folders.read(Build.source("docs/kubernetes.md"));
+        String[] parts = page.substring(page.indexOf("## Tiered storage")).split("```(yaml)?\n");
+
+        assertThat(template(parts[2]).output())
+                .contains("ottla.tier.s3.secret.key=${dir:/etc/ottla/secrets/s3-keys:secret}", "config.providers=dir")
+                .contains("mountPath: /etc/ottla/secrets/s3-keys");
+        assertThat(template(parts[4]).output())
+                .contains("eks.amazonaws.com/role-arn: ROLE_ARN", "ottla.tier.s3.credentials=chain");
+    }
+
+    @Test
     void hasTheAlertRulesOfTheManualForTheJobOfItsPodMonitor() {
         List<String> rules = Folders.read(Build.source("docs/alerts.yml"))
                 .lines()
