@@ -15,6 +15,11 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
     /** No segment is to be rolled. */
     public static final long NO_ROLL = -1;
 
+    private static final long ROUND_BYTES = 128 << 20;
+
+    /** A round frees nothing before its commit, so a full disk needs short rounds. */
+    private static final long ROUND_BYTES_WHEN_FULL = 8 << 20;
+
     /** The sealed segments. */
     public List<LocalSegment> sealed() {
         return segments.subList(0, segments.size() - 1);
@@ -48,6 +53,20 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
     /** Whether a segment may be copied: all its records are committed, and all its transactions decided (safety rule T2). */
     public boolean isStable(LocalSegment segment) {
         return segment.nextOffset() <= lastStableOffset;
+    }
+
+    /** The segments of the next round: the first stable ones of those that await their copy, until they reach a round's bytes. */
+    public List<LocalSegment> nextRound(List<LocalSegment> awaiting, int maxSegments, boolean diskIsFull) {
+        List<LocalSegment> taken = new ArrayList<>();
+        long bytesLeft = diskIsFull ? ROUND_BYTES_WHEN_FULL : ROUND_BYTES;
+        for (LocalSegment segment : awaiting) {
+            if (!isStable(segment) || taken.size() == maxSegments || bytesLeft <= 0) {
+                break;
+            }
+            taken.add(segment);
+            bytesLeft -= segment.bytes();
+        }
+        return taken;
     }
 
     /** The sealed segments that the store holds (safety rule T5). */

@@ -11,10 +11,8 @@ import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
-import io.ottla.tier.state.LocalLog;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +25,6 @@ import org.apache.kafka.common.TopicIdPartition;
 /** The work of a partition's leader on the store, during one leader epoch and one history of its pointer. */
 final class LedPartition {
     private static final int MAX_ROUND_SEGMENTS = 64;
-
-    /** A round frees nothing before its commit, so a small disk needs short rounds. */
-    private static final long MAX_ROUND_BYTES = 128 << 20;
 
     private static final int MAX_ABANDONED = 1_000;
     private static final long RECHECK_MS = 30_000;
@@ -119,8 +114,9 @@ final class LedPartition {
                 .map(log -> log.local()
                         .awaitingCopy(Math.max(scannedTo, now.pointer().next()), now.diskIsFull(), host.wallMs()))
                 .orElse(List.of());
-        List<LocalSegment> due =
-                now.log().map(log -> nextRound(log.local(), awaiting)).orElse(List.of());
+        List<LocalSegment> due = now.log()
+                .map(log -> log.local().nextRound(awaiting, roundSegments, now.diskIsFull()))
+                .orElse(List.of());
         boolean roundIsDue = now.pointer().cut().isPresent()
                 || (now.log().isPresent() && !now.hasGap() && (!due.isEmpty() || now.manifestIsOutdated(folder)));
         if (!working && host.uptimeMs() >= retryAtMs && shared.keeper().isUsable()) {
@@ -172,19 +168,6 @@ final class LedPartition {
                     commitSinceMs = IDLE;
                     lookAgain.run();
                 });
-    }
-
-    private List<LocalSegment> nextRound(LocalLog log, List<LocalSegment> awaiting) {
-        List<LocalSegment> taken = new ArrayList<>();
-        long bytes = 0;
-        for (LocalSegment segment : awaiting) {
-            if (!log.isStable(segment) || taken.size() == roundSegments || bytes >= MAX_ROUND_BYTES) {
-                break;
-            }
-            taken.add(segment);
-            bytes += segment.bytes();
-        }
-        return taken;
     }
 
     /** Safety rule T13. A leader lists at once, so that it soon refuses writes at offsets that the store has (T7). */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.config.TierConfig;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,5 +68,16 @@ class LocalLogTest {
         assertThat(log(keeping(-1, -1), 0).rollAt(1, 4_000 + HOUR_MS)).isEqualTo(40);
         assertThat(log(keeping(1_000, -1), 40).rollAt(30_000, 5_001)).isEqualTo(40);
         assertThat(log(keeping(1_000, -1), 30).rollAt(30_000, 5_001)).isEqualTo(LocalLog.NO_ROLL);
+    }
+
+    @Test
+    void aFullDiskShortensRounds() {
+        List<LocalSegment> segments = LongStream.range(0, 40)
+                .mapToObj(offset -> new LocalSegment(offset, offset + 1, 5 << 20, 0, 0, 0))
+                .toList();
+        LocalLog log = new LocalLog(segments, Replicas.keeping(-1, -1), 0, 40);
+
+        assertThat(log.nextRound(log.sealed(), 64, false)).hasSize(26);
+        assertThat(log.nextRound(log.sealed(), 64, true)).hasSize(2);
     }
 }
