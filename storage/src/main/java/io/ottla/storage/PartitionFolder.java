@@ -67,6 +67,11 @@ public final class PartitionFolder {
         return straySince(name).isPresent() && name.startsWith(CUT, name.lastIndexOf('.') + 1);
     }
 
+    /** Whether this is the name of any stray log. */
+    public static boolean isStray(String name) {
+        return name.endsWith(STRAY);
+    }
+
     private static String strayName(TopicPartition partition, Instant since, String kind) {
         String random =
                 Uuid.randomUuid().toString().replaceAll("[^A-Za-z0-9]", "0").substring(0, 8);

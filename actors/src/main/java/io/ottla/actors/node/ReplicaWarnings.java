@@ -29,10 +29,15 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
             }
         }
         for (Path directory : partitions.fullDisks().directories()) {
+            long strayMebibytes = partitions.fullDisks().strayBytes(directory) >> 20;
             found.accept(Finding.of(
                     WarningKind.FULL_DISK,
                     directory.toString(),
-                    "its disk is full, so it takes no records: delete a topic or records, shorten a retention, or enlarge the disk",
+                    "its disk is full, so it takes no records: delete a topic or records, shorten a retention, or enlarge the disk"
+                            + (strayMebibytes == 0
+                                    ? ""
+                                    : "; its folders *-stray take " + strayMebibytes
+                                            + " MiB: remove those of topics that you have deleted"),
                     0));
         }
         for (StalledFollower follower : partitions.stalledFollowers()) {

@@ -39,6 +39,14 @@ public final class FullDisks {
                 .toList();
     }
 
+    /** What stray logs take in a full directory, as last measured. */
+    public long strayBytes(Path directory) {
+        return disks.values().stream()
+                .filter(disk -> disk.home.directory().path().equals(directory))
+                .mapToLong(disk -> disk.strayBytes)
+                .sum();
+    }
+
     /** Measures each full disk on its own thread. To be called about once a second, with the {@code Uptime}. */
     public void measure(long nowMs) {
         for (Watched disk : disks.values()) {
@@ -65,6 +73,7 @@ public final class FullDisks {
         private final AtomicBoolean measuring = new AtomicBoolean();
         private volatile boolean full;
         private volatile boolean fullForServices;
+        private volatile long strayBytes;
         private boolean unreadable;
 
         Watched(ReplicaLocation home) {
@@ -88,6 +97,7 @@ public final class FullDisks {
         void measure(long nowMs) {
             try {
                 measured(home.directory().usableBytes(), home.directory().totalBytes(), nowMs);
+                strayBytes = home.directory().strays().bytes();
                 unreadable = false;
             } catch (StorageException failure) {
                 if (!unreadable) {

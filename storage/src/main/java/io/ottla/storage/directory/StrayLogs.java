@@ -67,6 +67,23 @@ public final class StrayLogs {
         context.cutTails().removeIf(folder -> !context.disk().exists(folder));
     }
 
+    /** The size of all stray logs. Lists their folders. */
+    public long bytes() {
+        long bytes = 0;
+        try {
+            for (DirectoryEntry entry : context.disk().list(context.root())) {
+                if (entry.directory() && PartitionFolder.isStray(entry.name())) {
+                    bytes += context.disk().list(context.root().resolve(entry.name())).stream()
+                            .mapToLong(DirectoryEntry::bytes)
+                            .sum();
+                }
+            }
+        } catch (IOException failure) {
+            LOG.debug("{}: a stray log was removed meanwhile, or cannot be listed", context.root(), failure);
+        }
+        return bytes;
+    }
+
     /** Deletes the logs that have been unclaimed since before this time. */
     public void deleteOlderThan(long beforeMs) {
         try {

@@ -27,9 +27,12 @@ class StrayLogsTest {
     void anUnclaimedLogIsKeptUnderANameThatTellsSinceWhen() {
         LogDirectory directory = directoryWithALog("a");
 
+        assertThat(directory.strays().bytes()).isZero();
+
         directory.strays().setAside(directory.found().get(0), NOW);
         directory.strays().deleteOlderThan(NOW - 1);
 
+        assertThat(directory.strays().bytes()).isGreaterThan(batch("a").sizeInBytes());
         assertThat(directory.found()).isEmpty();
         assertThat(strays()).singleElement().asString().matches("/logs/orders-0\\.20231114T221320Z\\.\\w{8}-stray");
     }
