@@ -29,15 +29,12 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
             }
         }
         for (Path directory : partitions.fullDisks().directories()) {
-            long strayMebibytes = partitions.fullDisks().strayBytes(directory) >> 20;
             found.accept(Finding.of(
                     WarningKind.FULL_DISK,
                     directory.toString(),
                     "its disk is full, so it takes no records: delete a topic or records, shorten a retention, or enlarge the disk"
-                            + (strayMebibytes == 0
-                                    ? ""
-                                    : "; its folders *-stray take " + strayMebibytes
-                                            + " MiB: remove those of topics that you have deleted"),
+                            + strays(directory)
+                            + uncommitted(directory),
                     0));
         }
         for (StalledFollower follower : partitions.stalledFollowers()) {
@@ -47,5 +44,27 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                     "following node " + follower.leader() + ": " + follower.reason(),
                     follower.duration().toMillis()));
         }
+    }
+
+    private String strays(Path directory) {
+        long mebibytes = partitions.fullDisks().strayBytes(directory) >> 20;
+        return mebibytes == 0
+                ? ""
+                : "; its folders *-stray take " + mebibytes + " MiB: remove those of topics that you have deleted";
+    }
+
+    /** Writers with acks=1 go on while the high watermark stands. */
+    private String uncommitted(Path directory) {
+        for (PartitionHandle replica : partitions.all()) {
+            PartitionView view = replica.leadingView();
+            if (view != null
+                    && directory.equals(replica.directory())
+                    && view.log().highWatermark() < view.log().logEndOffset()) {
+                return "; the records of " + replica.id().topicPartition() + " from offset "
+                        + view.log().highWatermark()
+                        + " on cannot be deleted until they are committed: lower its min.insync.replicas for that time";
+            }
+        }
+        return "";
     }
 }

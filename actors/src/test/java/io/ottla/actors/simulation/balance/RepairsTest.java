@@ -10,10 +10,12 @@ import io.ottla.actors.controller.state.balance.DecommissionCheck;
 import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +140,20 @@ class RepairsTest {
                 .contains("The rack b loses its last broker");
         assertThat(new DecommissionCheck(cluster.image, KnownVotes.NONE, 3).losses())
                 .isEmpty();
+    }
+
+    @Test
+    void aReplicaThatAnOperatorAddsBecomesARepairWhenAnotherIsLost() {
+        cluster.join(1, 2, 3, 4);
+        cluster.create(new Controller.NewTopic("orders", -1, -1, Map.of(0, List.of(1, 2)), Map.of()), () -> 5_000 * GB);
+        TopicIdPartition id = cluster.sizes.keySet().iterator().next();
+        cluster.reassign(id, List.of(1, 2, 3));
+
+        cluster.stop(cluster.brokers.get(2));
+        cluster.run(700);
+
+        assertThat(cluster.partition(id).isMovedBy(Mover.HEALING)).isTrue();
+        assertThat(cluster.partition(id).addingReplicas()).containsExactly(3);
     }
 
     private void fillTheThirdDisk() {

@@ -66,7 +66,7 @@ final class Patient {
         } else if (!image.isReassigning()) {
             target = withMore(sites).or(this::withoutSurplus);
         } else if (Moves.onlyAdds(image)) {
-            target = withoutLostTargets().or(() -> withoutUselessTargets(sites));
+            target = withoutLostTargets().or(() -> withoutUselessTargets(sites)).or(this::unthrottled);
         } else {
             // The balancer's move is taken back when its target is gone (safety rule B7).
             target = withoutLostTargets()
@@ -95,7 +95,7 @@ final class Patient {
 
     /** A partition that only has to leave a decommissioned broker lacks nothing, so its copying may be throttled. */
     Mover mover() {
-        if (image.isMovedBy(Mover.OPERATOR)) {
+        if (image.isMovedBy(Mover.OPERATOR) && unthrottled().isEmpty()) {
             return Mover.OPERATOR;
         }
         boolean decommission =
@@ -122,6 +122,14 @@ final class Patient {
     private Optional<List<Integer>> withoutLostTargets() {
         boolean waitsForLost = image.addingReplicas().stream().anyMatch(id -> !roster.isStaying(id));
         return waitsForLost ? Optional.of(Moves.holders(image)) : Optional.empty();
+    }
+
+    /** What an operator adds to a partition that has lost a replica is a repair, which no throttle may hold back. */
+    private Optional<List<Integer>> unthrottled() {
+        boolean repairs = image.isMovedBy(Mover.OPERATOR)
+                && Moves.onlyAdds(image)
+                && Moves.original(image).stream().anyMatch(roster.absences.lost()::contains);
+        return repairs ? Optional.of(image.replicas()) : Optional.empty();
     }
 
     /** Gives up a copy whose disk is full (safety rule B7), or that replaces a broker which is back. */
