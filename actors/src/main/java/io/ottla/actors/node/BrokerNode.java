@@ -172,7 +172,8 @@ public final class BrokerNode<C extends Coordination> {
                 metadata,
                 partitions,
                 client,
-                new ProducerIdBlocks(identity.nodeId(), client),
+                new ProducerIdBlocks(
+                        identity.nodeId(), client, () -> metadata.image().nextProducerId()),
                 Authorizers.of(started, metadata),
                 settings,
                 disks.reads(),

@@ -2,9 +2,11 @@ package io.ottla.actors.producer;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.client.ControllerClient;
+import io.ottla.actors.controller.state.AfterRecovery;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes blocks of producer ids from the controller and hands them out one by one. Thread-safe. */
@@ -13,19 +15,23 @@ public final class ProducerIdBlocks implements ProducerIds {
 
     private final int brokerId;
     private final ControllerClient controller;
+    private final LongSupplier firstUnallocated;
     private @Nullable CompletionStage<@Nullable Void> refill;
     private long next;
     private long end;
 
-    /** Ids for this broker's clients. */
-    public ProducerIdBlocks(int brokerId, ControllerClient controller) {
+    /** Ids for this broker's clients. {@code firstUnallocated} gives the next block's start, as the node's metadata has it. */
+    public ProducerIdBlocks(int brokerId, ControllerClient controller, LongSupplier firstUnallocated) {
+        this.firstUnallocated = firstUnallocated;
         this.brokerId = brokerId;
         this.controller = controller;
     }
 
     @Override
     public synchronized CompletionStage<Long> next() {
-        if (next < end) {
+        // The controller skips ids when the metadata has gone back. A block from before may have been handed out
+        // already.
+        if (next < end && firstUnallocated.getAsLong() - end < AfterRecovery.PRODUCER_IDS) {
             return CompletableFuture.completedFuture(next++);
         }
         CompletionStage<@Nullable Void> running = refill;
