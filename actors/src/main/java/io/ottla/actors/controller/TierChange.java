@@ -16,7 +16,10 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierChange.ReportStore.class, name = "report"),
     @JsonSubTypes.Type(value = TierChange.RemoveTombstone.class, name = "purged"),
     @JsonSubTypes.Type(value = TierChange.Restore.class, name = "restore"),
-    @JsonSubTypes.Type(value = TierChange.Adopt.class, name = "adopt")
+    @JsonSubTypes.Type(value = TierChange.Adopt.class, name = "adopt"),
+    @JsonSubTypes.Type(value = TierChange.ReportOutage.class, name = "outage"),
+    @JsonSubTypes.Type(value = TierChange.TakeOver.class, name = "take-over"),
+    @JsonSubTypes.Type(value = TierChange.Repair.class, name = "repair")
 })
 public sealed interface TierChange {
     /** Commits a leader's round, on top of the version before it (safety rule T1). */
@@ -47,4 +50,13 @@ public sealed interface TierChange {
     /** Moves a pointer from this version to a newer manifest that the store has (safety rule T13). */
     record Adopt(Uuid topicId, int partition, long version, TierPointer found, int highestEpoch)
             implements TierChange {}
+
+    /** Says that the store has not worked for the broker for a while, or works again. From level 4. */
+    record ReportOutage(boolean lasts) implements TierChange {}
+
+    /** Makes a restored topic own these topic folders too. From level 4. */
+    record TakeOver(Uuid topicId, List<String> folders) implements TierChange {}
+
+    /** Commits a manifest that was made anew from the objects, on top of the version before it. From level 4. */
+    record Repair(Uuid topicId, int partition, TierPointer repaired) implements TierChange {}
 }

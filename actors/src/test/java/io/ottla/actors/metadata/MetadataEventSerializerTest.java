@@ -99,6 +99,7 @@ class MetadataEventSerializerTest {
                 new MetadataEvent.TiersChanged(List.of(
                         new TierEvent.StoreBound("00ff"),
                         new TierEvent.StoreReported(3, true),
+                        new TierEvent.OutageReported(3, true),
                         new TierEvent.TopicSwitched(new Uuid(1, 2), true),
                         new TierEvent.FoldersAdopted(new Uuid(1, 2), List.of("old/topic")),
                         new TierEvent.PointerMoved(new Uuid(1, 2), 4, TierPointer.NONE),

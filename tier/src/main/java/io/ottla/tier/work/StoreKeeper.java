@@ -28,6 +28,9 @@ final class StoreKeeper {
     private static final long CHECK_EVERY_MS = 30_000;
     private static final long PATIENCE_MS = 15_000;
 
+    /** Trouble that has lasted so long is reported, so that other replicas may lead. */
+    private static final long OUTAGE_MS = 10_000;
+
     private final WorkerHost host;
     private final StoreBinding binding;
     private final Commits commits;
@@ -36,6 +39,7 @@ final class StoreKeeper {
     private Optional<String> checkedId = Optional.empty();
     private boolean checking;
     private boolean found;
+    private boolean reporting;
     private long checkedAtMs;
     private long dueMs;
     private long pauseMs;
@@ -83,6 +87,18 @@ final class StoreKeeper {
         } else if (!checking
                 && (nowMs >= dueMs || !checkedId.equals(image.tiers().storeId()))) {
             check(image);
+        }
+        reportOutage(image, nowMs);
+    }
+
+    private void reportOutage(MetadataImage image, long nowMs) {
+        boolean reported = image.tiers().cutOff().contains(host.nodeId());
+        boolean lasts =
+                trouble.filter(one -> nowMs - one.sinceMs() >= OUTAGE_MS).isPresent();
+        boolean news = reported ? found && trouble.isEmpty() : lasts;
+        if (news && !reporting && Feature.OTTLA_VERSION.level(image) >= TiersImage.REPAIR_LEVEL) {
+            reporting = true;
+            commits.send(new TierChange.ReportOutage(!reported), accepted -> reporting = false);
         }
     }
 

@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -60,8 +61,39 @@ final class TierDecisions {
                     : List.of();
         } else if (change instanceof TierChange.Restore restore) {
             return restore(image, restore);
+        } else if (change instanceof TierChange.Adopt adopt) {
+            return adopt(image, adopt);
+        } else if (change instanceof TierChange.TakeOver taken) {
+            tiered(image, taken.topicId(), 0);
+            List<String> folders = Stream.concat(
+                            tiers.topic(taken.topicId()).adopted().stream(), taken.folders().stream())
+                    .distinct()
+                    .toList();
+            return changed(new TierEvent.FoldersAdopted(taken.topicId(), folders));
+        } else if (change instanceof TierChange.Repair repair) {
+            return repair(image, repair);
         }
-        return adopt(image, (TierChange.Adopt) change);
+        boolean lasts = ((TierChange.ReportOutage) change).lasts();
+        return tiers.cutOff().contains(broker) == lasts
+                ? List.of()
+                : changed(new TierEvent.OutageReported(broker, lasts));
+    }
+
+    /** The new leader epoch makes the manifest one of an earlier term, which the leader does not take for another cluster's. */
+    private static List<MetadataEvent> repair(MetadataImage image, TierChange.Repair repair) {
+        PartitionImage partition = tiered(image, repair.topicId(), repair.partition());
+        TierPointer stored = image.tiers().topic(repair.topicId()).pointer(repair.partition());
+        TierPointer repaired = repair.repaired();
+        if (repaired.version() != stored.version() + 1
+                || repaired.end() != stored.end()
+                || stored.cut().isPresent()) {
+            throw outdated(stored);
+        }
+        return List.of(
+                moved(repair.topicId(), repair.partition(), stored.published(repaired))
+                        .get(0),
+                new MetadataEvent.LeaderEpochRaised(
+                        repair.topicId(), List.of(repair.partition()), partition.leaderEpoch() + 1));
     }
 
     /** Safety rules T1 and T6. */
@@ -128,9 +160,8 @@ final class TierDecisions {
                 topic.id(),
                 topic.partitions().stream().map(PartitionImage::partition).toList(),
                 MirrorDraft.epochFarAbove(restore.highestEpoch())));
-        if (!restore.adopted().isEmpty()) {
-            events.add(AfterRecovery.skipProducerIds(image));
-        }
+        // The lost cluster may have had this one's id, and so its producer ids.
+        events.add(AfterRecovery.skipProducerIds(image));
         return events;
     }
 

@@ -13,6 +13,7 @@ import org.apache.kafka.common.Uuid;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = TierEvent.StoreBound.class, name = "store"),
     @JsonSubTypes.Type(value = TierEvent.StoreReported.class, name = "reported"),
+    @JsonSubTypes.Type(value = TierEvent.OutageReported.class, name = "outage"),
     @JsonSubTypes.Type(value = TierEvent.TopicSwitched.class, name = "topic"),
     @JsonSubTypes.Type(value = TierEvent.FoldersAdopted.class, name = "adopted"),
     @JsonSubTypes.Type(value = TierEvent.PointerMoved.class, name = "pointer"),
@@ -25,6 +26,9 @@ public sealed interface TierEvent {
 
     /** A broker has found the cluster's store, or has found that its settings lead elsewhere. */
     record StoreReported(int brokerId, boolean found) implements TierEvent {}
+
+    /** The store has not worked for a broker for a while, or works again. From level 4. */
+    record OutageReported(int brokerId, boolean lasts) implements TierEvent {}
 
     /** Tiering is switched on or off for a topic. */
     record TopicSwitched(Uuid topicId, boolean enabled) implements TierEvent {}

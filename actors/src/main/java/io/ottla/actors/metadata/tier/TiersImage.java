@@ -14,23 +14,33 @@ import org.pcollections.PSet;
  *
  * @param storeId empty until a node has reached a store
  * @param reachedBy the brokers that have found that store
+ * @param cutOff the brokers for which it has not worked for a while
  * @param tombstones the deleted topics whose objects may remain
  */
 public record TiersImage(
         Optional<String> storeId,
         PSet<Integer> reachedBy,
+        PSet<Integer> cutOff,
         PMap<Uuid, TieredTopic> topics,
         PMap<Uuid, Tombstone> tombstones) {
     /** The cluster level that tiered storage needs (safety rule T15). */
     public static final int LEVEL = 3;
 
+    /** The level from which brokers report outages, and ask for repairs and take-overs. */
+    public static final int REPAIR_LEVEL = 4;
+
     /** Of a cluster without a store. */
-    public static final TiersImage EMPTY =
-            new TiersImage(Optional.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+    public static final TiersImage EMPTY = new TiersImage(
+            Optional.empty(), HashTreePSet.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
     /** A topic's part; one that was never tiered is off and has no pointers. */
     public TieredTopic topic(Uuid id) {
         return topics.getOrDefault(id, TieredTopic.NEVER);
+    }
+
+    /** Whether the store works for this broker, as far as it has told. */
+    public boolean serves(int broker) {
+        return reachedBy.contains(broker) && !cutOff.contains(broker);
     }
 
     /** Whether any topic needs the store. */
@@ -59,25 +69,31 @@ public record TiersImage(
             TieredTopic was = topic(adopted.topicId());
             return with(adopted.topicId(), new TieredTopic(was.enabled(), adopted.folders(), was.pointers()));
         } else if (event instanceof TierEvent.StoreBound bound) {
-            return new TiersImage(Optional.of(bound.storeId()), HashTreePSet.empty(), topics, tombstones);
+            return new TiersImage(
+                    Optional.of(bound.storeId()), HashTreePSet.empty(), HashTreePSet.empty(), topics, tombstones);
         } else if (event instanceof TierEvent.StoreReported reported) {
             int id = reported.brokerId();
             return new TiersImage(
-                    storeId, reported.found() ? reachedBy.plus(id) : reachedBy.minus(id), topics, tombstones);
+                    storeId, reported.found() ? reachedBy.plus(id) : reachedBy.minus(id), cutOff, topics, tombstones);
+        } else if (event instanceof TierEvent.OutageReported outage) {
+            int id = outage.brokerId();
+            return new TiersImage(
+                    storeId, reachedBy, outage.lasts() ? cutOff.plus(id) : cutOff.minus(id), topics, tombstones);
         } else if (event instanceof TierEvent.TombstoneLeft left) {
             return new TiersImage(
                     storeId,
                     reachedBy,
+                    cutOff,
                     topics.minus(left.topicId()),
                     tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers())));
         } else if (event instanceof TierEvent.TombstoneRemoved removed) {
-            return new TiersImage(storeId, reachedBy, topics, tombstones.minus(removed.topicId()));
+            return new TiersImage(storeId, reachedBy, cutOff, topics, tombstones.minus(removed.topicId()));
         }
         throw new IllegalStateException("no replay rule for " + event);
     }
 
     private TiersImage with(Uuid id, TieredTopic topic) {
-        return new TiersImage(storeId, reachedBy, topics.plus(id, topic), tombstones);
+        return new TiersImage(storeId, reachedBy, cutOff, topics.plus(id, topic), tombstones);
     }
 
     /** The image after a topic's deletion, which leaves a tombstone if the topic was ever tiered. */
@@ -90,7 +106,9 @@ public record TiersImage(
 
     /** The image after a broker has left the cluster. */
     public TiersImage withoutBroker(int id) {
-        return reachedBy.contains(id) ? after(new TierEvent.StoreReported(id, false)) : this;
+        return serves(id) || cutOff.contains(id)
+                ? after(List.of(new TierEvent.StoreReported(id, false), new TierEvent.OutageReported(id, false)))
+                : this;
     }
 
     /** The events that build this image from the empty one. */
@@ -98,6 +116,7 @@ public record TiersImage(
         List<TierEvent> events = new ArrayList<>();
         storeId.ifPresent(id -> events.add(new TierEvent.StoreBound(id)));
         reachedBy.forEach(broker -> events.add(new TierEvent.StoreReported(broker, true)));
+        cutOff.forEach(broker -> events.add(new TierEvent.OutageReported(broker, true)));
         topics.forEach((id, topic) -> {
             events.add(new TierEvent.TopicSwitched(id, topic.enabled()));
             events.add(new TierEvent.FoldersAdopted(id, topic.adopted()));

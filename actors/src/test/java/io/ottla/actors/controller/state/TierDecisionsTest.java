@@ -7,6 +7,8 @@ import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.upkeep.Upkeep;
+import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -97,6 +99,60 @@ class TierDecisionsTest {
         image = Clusters.fenced(image, 2);
         enable();
         assertThat(image.tiers().isInUse()).isTrue();
+    }
+
+    private int leaderAfter(Upkeep upkeep, long... timesMs) {
+        for (long nowMs : timesMs) {
+            image = MetadataReplay.replay(image, upkeep.tend(image, nowMs));
+        }
+        return Clusters.partition(image, "orders", 0).leader();
+    }
+
+    @Test
+    void aLeaderWithoutTheStoreHandsOverUntilItHasItAgain() {
+        Upkeep upkeep = new Upkeep(new UpkeepSettings(true, 1_000, 60_000), PartitionRules.DEFAULT);
+        switchOn();
+        ask(1, new TierChange.ReportOutage(true));
+
+        assertThat(leaderAfter(upkeep, 0, 59_000)).isEqualTo(1);
+        assertThat(leaderAfter(upkeep, 60_000)).isEqualTo(2);
+        assertThat(Clusters.partition(image, "orders", 0).isr()).containsExactly(1, 2);
+        MetadataImage handedOver = image;
+        leaderAfter(upkeep, 120_000, 180_000);
+        assertThat(image.topics()).isEqualTo(handedOver.topics());
+
+        ask(1, new TierChange.ReportOutage(false));
+        assertThat(leaderAfter(upkeep, 200_000)).isEqualTo(1);
+    }
+
+    @Test
+    void anOutageForAllMovesNoLeader() {
+        Upkeep upkeep = new Upkeep(new UpkeepSettings(false, 1_000, 60_000), PartitionRules.DEFAULT);
+        switchOn();
+
+        ask(1, new TierChange.ReportOutage(true));
+        leaderAfter(upkeep, 0, 45_000);
+        ask(2, new TierChange.ReportOutage(true));
+        leaderAfter(upkeep, 46_000, 600_000);
+        ask(2, new TierChange.ReportOutage(false));
+        leaderAfter(upkeep, 601_000, 645_000);
+        ask(1, new TierChange.ReportOutage(false));
+
+        assertThat(leaderAfter(upkeep, 646_000, 900_000)).isEqualTo(1);
+    }
+
+    @Test
+    void aRepairReplacesOnlyTheManifestThatItHasSeen() {
+        switchOn();
+        ask(1, round(0, 1, 10));
+        TierPointer repaired = ((TierChange.Publish) round(0, 2, 10)).round();
+        TierPointer shorter = ((TierChange.Publish) round(0, 2, 9)).round();
+
+        assertThat(ask(2, new TierChange.Repair(topic, 0, shorter))).isEqualTo(Errors.INVALID_UPDATE_VERSION);
+        assertThat(ask(2, new TierChange.Repair(topic, 0, repaired))).isEqualTo(Errors.NONE);
+        assertThat(ask(2, new TierChange.Repair(topic, 0, repaired))).isEqualTo(Errors.INVALID_UPDATE_VERSION);
+        assertThat(ask(1, round(0, 3, 20))).isEqualTo(Errors.FENCED_LEADER_EPOCH);
+        assertThat(pointer().manifest()).isEqualTo(repaired.manifest());
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.ottla.actors.controller.state.partition.LeaderElection.Ground;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -213,9 +214,22 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** The same, unless it is damaged or its broker has been stalled lately (safety rules R11, M11). */
+    /** The same, unless it is damaged, or its broker has been stalled lately or lacks the store (safety rules R11, M11, T16). */
     public PartitionDraft preferFirstIfRested() {
-        return rules.stalls().mayLeadAgain(replicas.get(0), place()) ? preferFirst() : this;
+        TiersImage tiers = brokers.image().tiers();
+        int first = replicas.get(0);
+        boolean losesStore = tiers.topic(topicId).enabled() && tiers.serves(leader) && !tiers.serves(first);
+        return !losesStore && rules.stalls().mayLeadAgain(first, place()) ? preferFirst() : this;
+    }
+
+    /** A replica in sync whose broker can use tiered storage shall lead, if there is one (safety rule T16). */
+    public PartitionDraft ledWithStore() {
+        List<Integer> able = isr.stream()
+                .filter(id -> mayLead(id)
+                        && brokers.image().tiers().serves(id)
+                        && rules.stalls().mayLeadAgain(id, place()))
+                .toList();
+        return able.isEmpty() ? this : ledByOneOf(able);
     }
 
     /** Stalled replicas leave the ISR, if it has one that is well (safety rule M11). */

@@ -14,6 +14,7 @@ public final class Upkeep {
     private final UpkeepSettings settings;
     private final PartitionRules defaults;
     private final LeaderBalance balance;
+    private final StoreHandOver handOver = new StoreHandOver();
     private MetadataImage settled = MetadataImage.EMPTY;
     private Optional<Long> lastBalanceMs = Optional.empty();
 
@@ -30,6 +31,7 @@ public final class Upkeep {
      */
     public List<MetadataEvent> tend(MetadataImage image, long nowMs) {
         List<MetadataEvent> events = new ArrayList<>(settleEligible(image));
+        events.addAll(handOver.round(MetadataReplay.replay(image, events), defaults, nowMs));
         if (settings.balanceLeaders() && isTimeToBalance(nowMs)) {
             events.addAll(balance.round(MetadataReplay.replay(image, events)));
         }
