@@ -162,6 +162,12 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: 'A segment on {{ $labels.instance }} has waited {{ $value }} s for its copy to the store'}
+      - alert: OttlaTierUnstored
+        # Twice the default of ottla.tier.roll.ms.
+        expr: ottla_tier_unstored_seconds{job="ottla"} > 7200
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'A loss of the cluster would cost records of the last {{ $value }} s on {{ $labels.instance }}; ottla tier status says why'}
       - alert: OttlaTierNeedsRepair
         expr: ottla_tier_blocked_partitions{job="ottla",reason=~"ahead|damaged"} > 0
         for: 2m

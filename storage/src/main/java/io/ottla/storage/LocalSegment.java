@@ -5,7 +5,7 @@ package io.ottla.storage;
  *
  * @param nextOffset the first offset behind it
  * @param newestMs its largest timestamp, or {@code writtenMs} where its records have none
- * @param begunMs when its first record was written; for a segment from before the log was opened, when its last one was
+ * @param begunMs when its first record was written; for a segment from before the log was opened, an estimate
  * @param writtenMs when its last record was written
  */
 public record LocalSegment(long baseOffset, long nextOffset, long bytes, long newestMs, long begunMs, long writtenMs) {}

@@ -12,7 +12,6 @@ import io.ottla.storage.disk.PageCacheEstimate;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -37,6 +36,10 @@ final class Segment {
     private PositionHints hints = new PositionHints();
     private volatile long createdMs;
     private volatile long writtenMs;
+
+    /** When its first record was written; -1 for a segment that was opened, until {@link #begunMs} has looked. */
+    private volatile long begunMs = -1;
+
     private int size;
     private List<Hole> holes = List.of();
     private int bytesSinceIndexEntry;
@@ -185,9 +188,24 @@ final class Segment {
         }
     }
 
+    /**
+     * When the first record of a segment that has one was written. A file tells only its last write, so after a restart the first batch's
+     * timestamp stands in, if it lies between {@code leastMs} and that write. Any thread.
+     */
+    long begunMs(long leastMs) throws IOException {
+        if (begunMs < 0) {
+            long firstMs = readFirstTimestampMs();
+            begunMs = firstMs < 0 ? createdMs : Math.min(createdMs, Math.max(leastMs, firstMs));
+        }
+        return begunMs;
+    }
+
     /** Takes written batches in: they count from now on. */
     void written(ByteBuffer batches, int indexIntervalBytes, long nowMs) {
-        createdMs = size == 0 ? nowMs : createdMs;
+        if (size == 0) {
+            createdMs = nowMs;
+            begunMs = nowMs;
+        }
         writtenMs = nowMs;
         int end = batches.limit();
         pageCache.written(size, size + batches.remaining());
@@ -369,17 +387,20 @@ final class Segment {
 
     private long firstTimestampMs() throws IOException {
         if (firstTimestampMs < 0 && size >= BatchHeader.BYTES) {
-            OpenFile open = log.acquire();
-            try {
-                FileChannel channel = open.channel();
-                ByteBuffer header = ByteBuffer.allocate(BatchHeader.BYTES);
-                Io.readFully(channel, header, 0);
-                firstTimestampMs = BatchHeader.maxTimestamp(header, 0);
-            } finally {
-                open.release();
-            }
+            firstTimestampMs = readFirstTimestampMs();
         }
         return firstTimestampMs;
+    }
+
+    private long readFirstTimestampMs() throws IOException {
+        OpenFile open = log.acquire();
+        try {
+            ByteBuffer header = ByteBuffer.allocate(BatchHeader.BYTES);
+            Io.readFully(open.channel(), header, 0);
+            return BatchHeader.maxTimestamp(header, 0);
+        } finally {
+            open.release();
+        }
     }
 
     /** The same for a segment whenever it is asked, different between segments and logs, so that they do not all roll at once. */

@@ -70,7 +70,7 @@ public final class TieredView {
                         view.nextOffset(index),
                         one.size(),
                         one.newestMs(),
-                        one.segment().createdMs(),
+                        begunMs(index),
                         one.segment().writtenMs()));
             }
             return Optional.of(segments);
@@ -79,6 +79,18 @@ public final class TieredView {
         } catch (IOException failure) {
             throw view.failed("reading the timestamps of segments", failure);
         }
+    }
+
+    /** Only the segments that the store lacks are worth a read. */
+    private long begunMs(int index) throws IOException {
+        SegmentView one = view.segment(index);
+        return one.size() == 0 || view.nextOffset(index) <= range().end()
+                ? one.segment().createdMs()
+                : one.segment()
+                        .begunMs(
+                                index == 0
+                                        ? 0
+                                        : view.segment(index - 1).segment().writtenMs());
     }
 
     /** After {@link #segments} has failed: the offset of the segment to blame, or the local start if none fails again. */

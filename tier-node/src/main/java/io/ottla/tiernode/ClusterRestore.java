@@ -19,8 +19,13 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/** Brings back another cluster's topics, and then its saved state. A second run does what the first has left undone. */
-record ClusterRestore(TierContext context, String from, Optional<String> topic, boolean takeOver) implements Job.Work {
+/**
+ * Brings back a lost cluster's topics, and then its saved state. A second run does what the first has left undone.
+ *
+ * @param allOffsets whether applications whose state is lost get their offsets too
+ */
+record ClusterRestore(TierContext context, String from, Optional<String> topic, boolean takeOver, boolean allOffsets)
+        implements Job.Work {
 
     /** Tells which clusters have a folder in the store. */
     static void listClusters(Job job, ObjectStore store, Keys own) throws IOException {
@@ -55,7 +60,7 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
         Set<String> folders = new HashSet<>();
         Set<String> owned = takenOver(job, ends, folders);
         List<FoundTopic> found = restorer.topics(
-                restorer.folders(lost).stream()
+                context.lostFolders(restorer, from).stream()
                         .filter(one -> !folders.contains(one))
                         .toList(),
                 name -> !owned.contains(name) && topic.map(name::equals).orElse(true));
@@ -76,7 +81,8 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
             }
         }
         SavedStates states = new SavedStates(store, lost);
-        Optional<StateIndex> index = states.newest(note -> job.note("state", "", note));
+        Optional<StateIndex> index =
+                states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note));
         job.note(
                 "state",
                 "",
@@ -114,16 +120,29 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
 
     private void restoreState(Job job, Admin admin, SavedStates states, StateIndex index, OffsetRestore offsets)
             throws IOException {
-        states.visit(index, StateIndex.Kind.GROUPS, part -> part.groups().forEach(offsets::restore));
+        LostTopics lost = LostTopics.of(states, index);
+        states.visit(
+                index,
+                StateIndex.Kind.GROUPS,
+                part -> part.groups().forEach(group -> {
+                    Set<String> changelogs = lost.changelogsByGroup().getOrDefault(group.name(), Set.of());
+                    if (changelogs.isEmpty() || allOffsets) {
+                        offsets.restore(group);
+                    } else if (group.offsets().stream()
+                            .anyMatch(one -> topic.map(one.topic()::equals).orElse(true))) {
+                        job.skip(
+                                "application",
+                                group.name(),
+                                "it gets no offsets, so that it builds its stores again from the start. With --all-offsets it would go on"
+                                        + " with empty stores, because these changelogs are lost: "
+                                        + String.join(", ", changelogs));
+                    }
+                }));
         if (topic.isPresent()) {
             job.skip("state", "", "schemas, quotas and ACLs come back only with a restore of all topics");
             return;
         }
-        states.visit(
-                index,
-                StateIndex.Kind.UNTIERED_TOPICS,
-                part -> part.untieredTopics()
-                        .forEach(name -> job.skip("topic", name, "it was not tiered, so the store has none of it")));
+        lost.tell(job);
         job.note("state", "", "users, tokens, links, and the settings of brokers and groups are never saved");
         new SavedSchemas(context, admin).restore(job, states, index);
         AccessRules rules = new AccessRules(admin);

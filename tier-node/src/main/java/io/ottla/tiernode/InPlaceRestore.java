@@ -65,10 +65,12 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                 new SavedSchemas(context, admin)
                         .skipIds(job, states, states.newest(note -> job.note("state", "", note)), true);
             }
-            job.note(
-                    "cluster",
-                    "",
-                    "restart the brokers afterwards, one by one: until then they may hand out producer ids a second time");
+            if (!context.hasRepairLevel()) {
+                job.note(
+                        "cluster",
+                        "",
+                        "restart the brokers afterwards, one by one: until then one of version 0.2.0 may hand out producer ids a second time");
+            }
         }
         if (topic.isPresent() && known.isEmpty() && forgotten.isEmpty()) {
             job.fail("topic", topic.get(), "it is not tiered, and the store has nothing of it");

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
-/** A check or a restore. It runs apart from the request that began it, and its caller collects its lines. Thread-safe. */
+/** A check, a restore or other work of an operator. It runs apart from the request that began it, and its caller collects its lines. Thread-safe. */
 final class Job {
     private static final int MAX_LINES = 50_000;
     private static final int LINES_AT_ONCE = 2_000;
@@ -54,6 +54,11 @@ final class Job {
         add(executes ? JobReport.Outcome.RESTORED : JobReport.Outcome.PLANNED, kind, name, text);
     }
 
+    /** The same for a job that is no restore. */
+    void did(String kind, String name, String text) {
+        add(executes ? JobReport.Outcome.DONE : JobReport.Outcome.PLANNED, kind, name, text);
+    }
+
     synchronized boolean hasChanges() {
         return lines.stream()
                 .anyMatch(line ->
@@ -75,7 +80,14 @@ final class Job {
     /** Counts a partition. A job that changes nothing ends here if its caller has gone. */
     synchronized void sawPartition() {
         partitions++;
-        if (!executes && Uptime.ms() - askedMs > ABANDONED_MS) {
+        if (!executes) {
+            requireCaller();
+        }
+    }
+
+    /** Ends the job if its caller has gone. */
+    synchronized void requireCaller() {
+        if (Uptime.ms() - askedMs > ABANDONED_MS) {
             throw new CancellationException("nobody has asked for its lines for " + ABANDONED_MS / 1000 + " s");
         }
     }

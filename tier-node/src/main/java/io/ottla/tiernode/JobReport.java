@@ -19,6 +19,7 @@ public record JobReport(String id, long partitions, List<Line> lines, boolean fi
         OK,
         PLANNED,
         RESTORED,
+        DONE,
         SKIPPED,
         NOTE,
         FAILED;

@@ -10,8 +10,10 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Uptime;
 import io.ottla.registry.store.RegistrySettings;
 import io.ottla.tier.TierAdmin;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateWriter;
+import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,8 +76,7 @@ final class StateSaver implements WarningSource {
             runningSinceMs = OptionalLong.of(Uptime.ms());
             admin.get()
                     .onStore((store, keys) -> {
-                        new SavedStates(store, keys)
-                                .save(tiers.storeId().orElseThrow(), System.currentTimeMillis(), this::fill);
+                        save(context, store, keys);
                         return true;
                     })
                     .whenComplete((done, thrown) ->
@@ -91,7 +92,16 @@ final class StateSaver implements WarningSource {
                 .orElse(0L);
     }
 
-    private void fill(StateWriter writer) throws IOException {
+    /** Saves a state now. Blocks. */
+    static void save(TierContext context, ObjectStore store, Keys keys) throws IOException {
+        new SavedStates(store, keys)
+                .save(
+                        context.image().tiers().storeId().orElseThrow(),
+                        System.currentTimeMillis(),
+                        writer -> fill(context, writer));
+    }
+
+    private static void fill(TierContext context, StateWriter writer) throws IOException {
         try (Admin admin = context.openAdmin()) {
             new SavedGroups(admin, context.image()).save(writer);
             new SavedSchemas(context, admin).save(writer);

@@ -46,7 +46,8 @@ record StatusCollector(TierContext context, PeerClient peers) {
     /** What one broker tells. {@code deletions} has all its problems with a store that it has found. */
     record Share(@Nullable String store, @Nullable String deletions, List<TierStatus.PartitionRow> partitions) {}
 
-    Share own(Optional<String> topic) {
+    Share own(Optional<String> topic, boolean flushes) {
+        context.admin().get().filter(admin -> flushes).ifPresent(admin -> admin.flush(topic));
         Optional<WorkStatus> work = context.admin().get().map(TierAdmin::status);
         if (work.isEmpty()) {
             return new Share(NO_STORE, null, List.of());
@@ -91,6 +92,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 open ? status.localBytes() : null,
                 open ? status.lagBytes() : null,
                 open ? status.lagMs() : null,
+                open ? status.unstoredMs() : null,
                 blockage.map(one -> one.reason().label()).orElse(null),
                 blockage.map(Blockage::text).orElse(null),
                 status.dropped().orElse(null));
@@ -98,9 +100,18 @@ record StatusCollector(TierContext context, PeerClient peers) {
 
     /** It never fails: a broker that does not answer is a part of the status. */
     CompletableFuture<TierStatus> collect(Optional<String> topic) {
+        return collect(topic, false);
+    }
+
+    /** The same, and each broker seals and copies what it leads. */
+    CompletableFuture<TierStatus> flush(Optional<String> topic) {
+        return collect(topic, true);
+    }
+
+    private CompletableFuture<TierStatus> collect(Optional<String> topic, boolean flushes) {
         MetadataImage image = context.image();
         Map<Integer, CompletableFuture<Share>> asked = new TreeMap<>();
-        image.brokers().keySet().forEach(id -> asked.put(id, ask(image, id, topic)));
+        image.brokers().keySet().forEach(id -> asked.put(id, ask(image, id, topic, flushes)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                 .thenApply(all -> {
                     Map<Integer, Share> shares = new TreeMap<>();
@@ -109,15 +120,15 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 });
     }
 
-    private CompletableFuture<Share> ask(MetadataImage image, int id, Optional<String> topic) {
+    private CompletableFuture<Share> ask(MetadataImage image, int id, Optional<String> topic, boolean flushes) {
         if (id == context.broker().nodeId()) {
-            return CompletableFuture.completedFuture(own(topic));
+            return CompletableFuture.completedFuture(own(topic, flushes));
         }
         if (image.liveBroker(id).isEmpty()) {
             return CompletableFuture.completedFuture(new Share("it is down", null, List.of()));
         }
-        String target = PATH
-                + topic.map(name -> "?topic=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+        String target = PATH + "?flush=" + flushes
+                + topic.map(name -> "&topic=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
                         .orElse("");
         return peers.send(id, target, HttpRequest.create(), PRINCIPAL)
                 .thenCompose(response ->
@@ -173,6 +184,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 null,
                 pointer.next(),
                 pointer.totals().bytes(),
+                null,
                 null,
                 null,
                 null,

@@ -39,7 +39,7 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
                         "folder",
                         folder,
                         "it belongs to no topic that the cluster knows, and nothing deletes it;"
-                                + " 'ottla tier restore --in-place' shows what it holds");
+                                + " 'ottla tier restore --in-place' shows what it holds, or that a restored topic can take it over");
             }
         }
     }
@@ -61,7 +61,10 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
             bytes += check.pointer().totals().bytes();
             unnamed += check.unnamedObjects();
         }
-        if (whole) {
+        if (!whole) {
+            job.note(
+                    "topic", one.name(), "'ottla tier repair' shows what can be mended from the objects that are left");
+        } else {
             job.add(
                     JobReport.Outcome.OK,
                     "topic",

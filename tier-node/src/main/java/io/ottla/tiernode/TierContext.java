@@ -2,12 +2,19 @@ package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.config.TopicSettings;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.tier.TierAdmin;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.Restorer;
 import io.ottla.web.Futures;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +40,29 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
         return broker.metadata().image();
     }
 
+    boolean hasRepairLevel() {
+        return Feature.OTTLA_VERSION.level(image()) >= TiersImage.REPAIR_LEVEL;
+    }
+
+    static String needsRepairLevel(String what) {
+        return what + " needs level " + TiersImage.REPAIR_LEVEL
+                + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
+    }
+
+    /** The topic folders of a lost cluster, which may have had this one's id. */
+    List<String> lostFolders(Restorer restorer, String clusterId) throws IOException {
+        Keys lost = new Keys(clusterId);
+        return clusterId.equals(node.clusterId())
+                ? restorer.unknownFolders(lost, () -> image().tiers())
+                : restorer.folders(lost);
+    }
+
+    LogConfig logConfig(TopicImage topic) {
+        return TopicSettings.toLogConfig(
+                image().config(ConfigResource.topic(topic.name())),
+                broker.settings().get());
+    }
+
     /** The tiered topics by name; only the named one, if there is a name. */
     List<TopicImage> tieredTopics(Optional<String> name) {
         MetadataImage image = image();
@@ -54,12 +84,13 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
                 .toList();
     }
 
-    /** The live broker with the lowest id among those that have found the store. */
+    /** The live broker with the lowest id among those for which the store works, or else that have found it. */
     Optional<Integer> firstWithStore() {
         MetadataImage image = image();
         return image.tiers().reachedBy().stream()
                 .filter(id -> image.liveBroker(id).isPresent())
-                .min(Comparator.naturalOrder());
+                .min(Comparator.<Integer, Boolean>comparing(image.tiers().cutOff()::contains)
+                        .thenComparing(id -> id));
     }
 
     /** A client with the node's rights. Blocks. */

@@ -27,11 +27,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.internals.Topic;
 
 /** The endpoints below {@code /tier}. A node runs one job at a time, and remembers the last few. Thread-safe. */
 final class TierEndpoints {
     private static final int KEPT_JOBS = 3;
     private static final String PASSED = "passed";
+    private static final String FOLDER = "[\\w-]{1,200}/[\\w-]{22}";
 
     private final TierContext context;
     private final PeerClient peers;
@@ -52,7 +54,7 @@ final class TierEndpoints {
                 Endpoint.get(
                                 StatusCollector.PATH,
                                 "Show this node's share",
-                                call -> now(statuses.own(call.query("topic"))))
+                                call -> now(statuses.own(call.query("topic"), flag(call, "flush"))))
                         .needs(call -> {
                             if (!call.caller().equals(StatusCollector.PRINCIPAL)) {
                                 throw HttpError.of(403, "Only nodes of the cluster may call this; use /tier/status");
@@ -61,6 +63,12 @@ final class TierEndpoints {
                 Endpoint.post("/tier/checks", "Begin a check", this::check)
                         .needs(Right.to(AclOperation.DESCRIBE, call -> AclResource.CLUSTER)),
                 Endpoint.post("/tier/restores", "Begin a restore, or its plan", this::restore)
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/take-overs", "Begin a take-over, or its plan", this::takeOver)
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/repairs", "Begin a repair, or its plan", this::repair)
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/flushes", "Begin a flush", this::flush)
                         .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
                 // The ACLs that a restore brings back must not hide its end from its caller.
                 Endpoint.get("/tier/jobs/{id}", "Show a job's lines", this::lines)
@@ -101,11 +109,16 @@ final class TierEndpoints {
         return topic;
     }
 
-    private CompletionStage<HttpResponse> check(Call call) {
+    private Optional<String> tieredTopic(Call call) {
         Optional<String> topic = topic(call);
         if (topic.isPresent() && context.tieredTopics(topic).isEmpty()) {
             throw HttpError.of(409, "Topic " + topic.get() + " is not tiered");
         }
+        return topic;
+    }
+
+    private CompletionStage<HttpResponse> check(Call call) {
+        Optional<String> topic = tieredTopic(call);
         Rights rights = call.rights();
         Predicate<String> visible = name -> rights.may(AclOperation.DESCRIBE, AclResource.topic(name));
         return begin(
@@ -120,14 +133,10 @@ final class TierEndpoints {
         if (inPlace ? from.isPresent() : from.isEmpty() && execute) {
             throw HttpError.of(400, "A restore needs either from or in_place");
         }
-        if (from.equals(Optional.of(context.node().clusterId()))) {
-            throw HttpError.of(
-                    409,
-                    "That is this cluster's own id. 'ottla tier restore --in-place' adopts what the store has of it");
-        }
         Job.Work work = inPlace
                 ? new InPlaceRestore(context, statuses, topic)
-                : from.<Job.Work>map(id -> new ClusterRestore(context, id, topic, flag(call, "take_over")))
+                : from.<Job.Work>map(id -> new ClusterRestore(
+                                context, id, topic, flag(call, "take_over"), flag(call, "all_offsets")))
                         .orElse(ClusterRestore::listClusters);
         // The pointers of a topic with a thousand partitions are too large for a message between nodes.
         return begin(
@@ -135,6 +144,36 @@ final class TierEndpoints {
                 execute,
                 execute ? context.image().controllerId() : context.broker().nodeId(),
                 work);
+    }
+
+    private CompletionStage<HttpResponse> takeOver(Call call) {
+        String from = call.query("from").orElseThrow(() -> HttpError.of(400, "A take-over needs from"));
+        return begin(
+                call,
+                flag(call, "execute"),
+                context.broker().nodeId(),
+                new TopicTakeOver(context, from, call.query("topic")));
+    }
+
+    private CompletionStage<HttpResponse> repair(Call call) {
+        Optional<String> from = call.query("from");
+        Optional<String> topic = from.isPresent() ? call.query("topic") : tieredTopic(call);
+        Optional<String> folder = call.query("folder");
+        if (folder.isPresent()
+                && !(folder.get().matches(FOLDER)
+                        && topic.filter(Topic::isValid).isPresent())) {
+            throw HttpError.of(400, "A folder has the form CLUSTER_ID/TOPIC_ID, and needs the name of its topic");
+        }
+        if (from.isEmpty() && !context.hasRepairLevel()) {
+            throw HttpError.of(409, TierContext.needsRepairLevel("A repair of this cluster's topics"));
+        }
+        StoreRepair.Wish wish = new StoreRepair.Wish(
+                topic, from, folder, flag(call, "records"), flag(call, "accept_loss"), flag(call, "last_round"));
+        return begin(call, flag(call, "execute"), context.broker().nodeId(), new StoreRepair(context, statuses, wish));
+    }
+
+    private CompletionStage<HttpResponse> flush(Call call) {
+        return begin(call, true, context.broker().nodeId(), new Flush(context, statuses, tieredTopic(call)));
     }
 
     private static boolean flag(Call call, String name) {
@@ -149,10 +188,10 @@ final class TierEndpoints {
     private CompletionStage<HttpResponse> begin(Call call, boolean executes, int preferred, Job.Work work) {
         int own = context.broker().nodeId();
         MetadataImage image = context.image();
-        int runner = image.tiers().reachedBy().contains(preferred)
-                        && image.liveBroker(preferred).isPresent()
-                ? preferred
-                : context.firstWithStore().orElse(own);
+        int runner =
+                image.tiers().serves(preferred) && image.liveBroker(preferred).isPresent()
+                        ? preferred
+                        : context.firstWithStore().orElse(own);
         if (runner != own && !flag(call, PASSED)) {
             return pass(call, runner);
         }
@@ -180,7 +219,7 @@ final class TierEndpoints {
     private synchronized Job admit(Job job) {
         if (!jobs.isEmpty() && !jobs.getLast().isFinished()) {
             throw HttpError.of(
-                    409, "Node " + context.broker().nodeId() + " is busy with a check or a restore; try again later");
+                    409, "Node " + context.broker().nodeId() + " is busy with another tier command; try again later");
         }
         if (jobs.size() == KEPT_JOBS) {
             jobs.removeFirst();

@@ -30,6 +30,7 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
      * @param tieredEnd the first offset that is not in the store
      * @param lagBytes of the sealed segments that the store lacks
      * @param lagMs for how long the oldest of them has been due
+     * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all. Version 0.2.0 does not tell it
      * @param blocked the kind of the reason: one of {@link Blockage.Reason}, or {@code leader}
      * @param dropped how many records of the leader a restore in place would drop; null unless the store is ahead
      */
@@ -44,6 +45,7 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
             @Nullable Long localBytes,
             @Nullable Long lagBytes,
             @Nullable Long lagMs,
+            @Nullable Long unstoredMs,
             @Nullable String blocked,
             @Nullable String reason,
 
@@ -63,6 +65,7 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
                     localBytes,
                     lagBytes,
                     lagMs,
+                    unstoredMs,
                     blocked,
                     null,
                     dropped);

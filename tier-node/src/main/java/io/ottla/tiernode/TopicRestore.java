@@ -13,6 +13,7 @@ import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -60,6 +61,11 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 topic.name(),
                 Job.count(topic.partitions().size(), "partition") + ", " + Job.count(offsets, "offset")
                         + (takeOver ? "; this cluster owns its objects" : ""));
+        job.note(
+                "topic",
+                topic.name(),
+                "it was last copied at " + Instant.ofEpochMilli(topic.newest().writtenMs())
+                        + "; what the store lacked then, or came later, is lost");
         if (replicas < wanted) {
             job.note(
                     "topic",
@@ -77,22 +83,29 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 .forEach(note ->
                         job.add(whole ? JobReport.Outcome.NOTE : JobReport.Outcome.FAILED, "partition", name, note));
         if (found.state() == FoundPartition.State.DAMAGED) {
-            job.fail("partition", name, "reading the damaged offsets fails until their objects are back in the store");
+            job.fail(
+                    "partition",
+                    name,
+                    "reading the damaged offsets fails until their objects are back in the store, or 'ottla tier repair' has given them up");
         }
     }
 
-    private boolean acceptExisting(FoundTopic topic, TopicImage existing, boolean takeOver) {
+    private boolean acceptExisting(FoundTopic topic, TopicImage existing, boolean takeOver) throws IOException {
         TieredTopic tiered = context.image().tiers().topic(existing.id());
         boolean owned = tiered.adopted().contains(topic.folder());
-        if (!owned && !topic.partitions().stream().allMatch(found -> continues(existing, tiered, found))) {
+        if (!owned && !continues(existing, tiered, topic)) {
             job.fail("topic", topic.name(), "this cluster has another topic of that name; delete it first");
             return false;
         }
         job.skip("topic", topic.name(), "it is restored already");
         if (takeOver && !owned) {
-            job.fail("topic", topic.name(), "only the restore that creates a topic can take its objects over");
+            TopicTakeOver.take(this, topic, existing);
         }
         return true;
+    }
+
+    static boolean continues(TopicImage existing, TieredTopic tiered, FoundTopic found) {
+        return found.partitions().stream().allMatch(one -> continues(existing, tiered, one));
     }
 
     /** A restore begins a pointer's history, and leaves it and the leader epoch above all that it has found. */

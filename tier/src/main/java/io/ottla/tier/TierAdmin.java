@@ -13,6 +13,7 @@ import io.ottla.tier.work.WorkStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicIdPartition;
@@ -63,6 +64,11 @@ public final class TierAdmin {
             }
         });
         return result;
+    }
+
+    /** Has this node's leaders seal and copy what they have now; those of one topic, if one is named. */
+    public void flush(Optional<String> topic) {
+        node.host.after(0, () -> node.worker.flush(topic));
     }
 
     /** How often a replica of this node has asked the store for its state at the store's end. */

@@ -94,7 +94,7 @@ class TierCommandsTest {
                             1,
                             "restore --from "
                                     + admin.describeCluster().clusterId().get() + root))
-                    .contains("own id");
+                    .contains("the store has no");
             assertThat(operator.tier(2, 1, restore + " --topic none")).contains("the store has no topic none");
             assertThat(operator.tier(2, 1, "restore --execute --from " + lost + as("bob")))
                     .contains("allows ALTER on cluster");

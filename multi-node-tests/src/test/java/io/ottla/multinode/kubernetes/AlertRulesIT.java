@@ -72,6 +72,7 @@ class AlertRulesIT {
                 ottla_connect_stalled_seconds{} 61+0x40
                 ottla_mirror_stalled_seconds{} 61+0x40
                 ottla_tier_lag_seconds{} 1801+0x40
+                ottla_tier_unstored_seconds{} 7201+0x40
                 ottla_tier_blocked_partitions{reason="damaged",} 1+0x40
                 ottla_balance_unmet{goal="racks",} 1+0x40
                 ottla_certificate_expiry_timestamp_seconds{role="presented",use="http",} 86400+0x40

@@ -56,6 +56,10 @@ final class StoreStats {
                         .mapToLong(PartitionStatus::lagMs)
                         .max()
                         .orElse(0),
+                work.partitions().stream()
+                        .mapToLong(PartitionStatus::unstoredMs)
+                        .max()
+                        .orElse(0),
                 blocked,
                 traffic.stream()
                         .map(one -> new TierStats.Requests(one.operation(), one.status(), one.requests(), one.nanos()))

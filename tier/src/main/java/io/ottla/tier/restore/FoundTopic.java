@@ -53,9 +53,11 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
                 new Controller.NewTopic(name(), partitions.size(), replicas, Map.of(), facts.settings()),
                 partitions.stream().map(FoundPartition::pointer).toList(),
                 partitions.stream().mapToInt(FoundPartition::highestEpoch).max().orElse(0),
-                takeOver
-                        ? Stream.concat(Stream.of(folder), newest.adopted().stream())
-                                .toList()
-                        : List.of());
+                takeOver ? folders() : List.of());
+    }
+
+    /** Its folder, and those that it has taken over. */
+    public List<String> folders() {
+        return Stream.concat(Stream.of(folder), newest.adopted().stream()).toList();
     }
 }

@@ -46,7 +46,7 @@ final class Inventory {
         return faults;
     }
 
-    private Optional<String> fault(Entry entry) throws IOException {
+    Optional<String> fault(Entry entry) throws IOException {
         String offsets = "offsets " + entry.firstOffset() + " to " + (entry.nextOffset() - 1);
         Map<String, Long> sizes = of(Keys.partitionOf(entry.stem()));
         long bytes = 0;

@@ -2,6 +2,7 @@ package io.ottla.tier.restore;
 
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.copy.Sweep;
+import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Summary;
 import io.ottla.tier.read.Catalog;
@@ -66,16 +67,19 @@ public record PartitionCheck(
     private static List<String> faults(Indexes indexes, Catalog catalog, boolean records) throws IOException {
         List<String> faults = new Inventory(indexes.store()).faults(catalog);
         if (records && faults.isEmpty()) {
-            catalog.visit(span -> true, entry -> {
-                Summary summary = indexes.summary(entry);
-                for (int index = 0; index < summary.chunks().size(); ) {
-                    Chunks chunks = Chunks.of(entry, summary, index, LOAD_BYTES, Long.MAX_VALUE);
-                    chunks.load(indexes.store(), OutputStream.nullOutputStream());
-                    index += chunks.ranges().size();
-                }
-                return true;
-            });
+            catalog.visit(span -> true, entry -> readAll(indexes, entry));
         }
         return faults;
+    }
+
+    /** Verifies all records of an entry. Returns true, or throws. */
+    static boolean readAll(Indexes indexes, Entry entry) throws IOException {
+        Summary summary = indexes.summary(entry);
+        for (int index = 0; index < summary.chunks().size(); ) {
+            Chunks chunks = Chunks.of(entry, summary, index, LOAD_BYTES, Long.MAX_VALUE);
+            chunks.load(indexes.store(), OutputStream.nullOutputStream());
+            index += chunks.ranges().size();
+        }
+        return true;
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 record Survey(String folder, List<List<String>> manifests, long highestVersion, int highestEpoch) {
 
     private static final String REMEDY =
-            ". Complete the copy of the store, and run the command again. If that is impossible, give up";
+            ". Complete the copy of the store, and run the command again. If that is impossible, run 'ottla tier repair --from CLUSTER_ID'";
 
     static Survey of(String folder, Collection<String> keys) {
         NavigableMap<Stamp, List<String>> ranks = new TreeMap<>(Stamp.RANK.reversed());
@@ -36,20 +36,17 @@ record Survey(String folder, List<List<String>> manifests, long highestVersion, 
     }
 
     String withoutManifest() {
-        return "the store has records of it, and no usable manifest" + REMEDY + " the records: move the folder "
-                + folder + " out of the store";
+        return "the store has records of it, and no usable manifest" + REMEDY;
     }
 
     /** Why a later manifest than this one may have been committed. A round begins only after the commit of the one before. */
     Optional<String> newerThan(String manifest) {
         long version = Stamp.of(manifest).orElseThrow().version();
-        String giveUp =
-                REMEDY + " the newer records: move the objects that are newer than " + manifest + " out of the store";
         if (!manifests.get(0).contains(manifest)) {
-            return Optional.of("the newest manifest, " + manifests.get(0).get(0) + ", is not whole" + giveUp);
+            return Optional.of("the newest manifest, " + manifests.get(0).get(0) + ", is not whole" + REMEDY);
         }
         return highestVersion > version + 1
-                ? Optional.of("manifest " + (highestVersion - 1) + " or a later one is missing" + giveUp)
+                ? Optional.of("manifest " + (highestVersion - 1) + " or a later one is missing" + REMEDY)
                 : Optional.empty();
     }
 

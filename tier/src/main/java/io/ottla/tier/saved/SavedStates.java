@@ -106,7 +106,13 @@ public record SavedStates(ObjectStore store, Keys keys) {
 
     /** The newest state whose objects are all there and undamaged. {@code notes} gets what is passed over. */
     public Optional<StateIndex> newest(Consumer<String> notes) throws IOException {
+        return newestExcept("", notes);
+    }
+
+    /** The same, without the states of the cluster that has this store id. */
+    public Optional<StateIndex> newestExcept(String storeId, Consumer<String> notes) throws IOException {
         NavigableMap<Folder, List<String>> states = list();
+        states.keySet().removeIf(folder -> folder.storeId().equals(storeId));
         if (states.keySet().stream().map(Folder::storeId).distinct().count() > 1) {
             notes.accept("several clusters with this id have saved states; the one that has saved most often counts");
         }

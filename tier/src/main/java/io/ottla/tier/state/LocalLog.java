@@ -18,7 +18,7 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
     private static final long ROUND_BYTES = 128 << 20;
 
     /** A round frees nothing before its commit, so a full disk needs short rounds. */
-    private static final long ROUND_BYTES_WHEN_FULL = 8 << 20;
+    private static final long ROUND_BYTES_IN_A_HURRY = 8 << 20;
 
     /** The sealed segments. */
     public List<LocalSegment> sealed() {
@@ -30,14 +30,14 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
         return segments.get(segments.size() - 1);
     }
 
-    /** The sealed segments with offsets from this one on, whose copy lag is over. A full disk ends every lag. */
-    public List<LocalSegment> awaitingCopy(long from, boolean diskIsFull, long nowMs) {
+    /** The sealed segments with offsets from this one on, whose copy lag is over. {@code hurries} ends every lag. */
+    public List<LocalSegment> awaitingCopy(long from, boolean hurries, long nowMs) {
         List<LocalSegment> due = new ArrayList<>();
         long behind = bytes();
         for (LocalSegment segment : sealed()) {
             behind -= segment.bytes();
             if (segment.nextOffset() > from && config.copies()) {
-                boolean lagIsOver = diskIsFull
+                boolean lagIsOver = hurries
                         || config.copyLagMs() == 0
                         || (config.copyLagMs() > 0 && ageMs(segment, nowMs) >= config.copyLagMs())
                         || (config.copyLagBytes() >= 0 && behind >= config.copyLagBytes());
@@ -50,15 +50,24 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
         return due;
     }
 
+    /** The age of the oldest segment with records from this offset on: at least 1, or 0 if there is none. */
+    public long unstoredMs(long from, long nowMs) {
+        return segments.stream()
+                .filter(segment -> segment.bytes() > 0 && segment.nextOffset() > from)
+                .findFirst()
+                .map(segment -> Math.max(1, nowMs - segment.begunMs()))
+                .orElse(0L);
+    }
+
     /** Whether a segment may be copied: all its records are committed, and all its transactions decided (safety rule T2). */
     public boolean isStable(LocalSegment segment) {
         return segment.nextOffset() <= lastStableOffset;
     }
 
     /** The segments of the next round: the first stable ones of those that await their copy, until they reach a round's bytes. */
-    public List<LocalSegment> nextRound(List<LocalSegment> awaiting, int maxSegments, boolean diskIsFull) {
+    public List<LocalSegment> nextRound(List<LocalSegment> awaiting, int maxSegments, boolean hurries) {
         List<LocalSegment> taken = new ArrayList<>();
-        long bytesLeft = diskIsFull ? ROUND_BYTES_WHEN_FULL : ROUND_BYTES;
+        long bytesLeft = hurries ? ROUND_BYTES_IN_A_HURRY : ROUND_BYTES;
         for (LocalSegment segment : awaiting) {
             if (!isStable(segment) || taken.size() == maxSegments || bytesLeft <= 0) {
                 break;

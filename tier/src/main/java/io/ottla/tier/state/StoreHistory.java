@@ -19,6 +19,13 @@ public record StoreHistory(
         Optional<StoreHistory.Listed> committed,
         boolean lacksCommitted,
         StoreHistory.Leader leader) {
+    private static final String REPAIR = "put it back, or run 'ottla tier repair'";
+
+    /** Whether an {@link #objection} is one that a repair ends, and no restore in place. */
+    public static boolean isOfLostManifest(String objection) {
+        return objection.endsWith(REPAIR);
+    }
+
     /** A manifest, with the parts of its stamp. */
     public record Listed(String key, long version, int leaderEpoch, int writer) {
         /** Whether one process has written both, in one term as leader. */
@@ -71,8 +78,10 @@ public record StoreHistory(
                         + " If a copy of the cluster uses this store, stop it and delete its manifests."
                         + " After a backup was restored, 'ottla tier restore --in-place' adopts what the store has");
         return ofCopy.isEmpty() && lacksCommitted
-                ? Optional.of("the store lacks manifest " + tier.version() + ", which the metadata names;"
-                        + " put the objects back, or run 'ottla tier check'")
+                ? Optional.of("the store lacks manifest " + tier.version() + ", which the metadata names; "
+                        + (newestVersion > tier.version()
+                                ? "'ottla tier restore --in-place' adopts the next one"
+                                : REPAIR))
                 : ofCopy;
     }
 

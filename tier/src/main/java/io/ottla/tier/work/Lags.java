@@ -25,6 +25,7 @@ final class Lags {
                     before.lagSegments(),
                     before.lagBytes(),
                     before.lagMs(),
+                    before.unstoredMs(),
                     blockage,
                     Optional.empty());
         }
@@ -40,6 +41,7 @@ final class Lags {
                 lacking.size(),
                 lacking.stream().mapToLong(LocalSegment::bytes).sum(),
                 awaiting.isEmpty() ? 0 : Math.max(0, wallMs - dueSinceMs(log.local(), awaiting.get(0))),
+                log.local().unstoredMs(now.pointer().next(), wallMs),
                 blockage,
                 Optional.empty());
     }

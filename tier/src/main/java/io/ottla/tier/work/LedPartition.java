@@ -11,6 +11,7 @@ import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
+import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import java.util.LinkedHashSet;
@@ -73,7 +74,7 @@ final class LedPartition {
         this.lookAgain = lookAgain;
         this.folder = shared.binding().keys().partition(id);
         this.sweeps = new PartitionSweeps(shared, janitor, id, () -> ended);
-        this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, Optional.empty(), Optional.empty());
+        this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, 0, Optional.empty(), Optional.empty());
     }
 
     boolean isOf(int epoch, TierPointer pointer) {
@@ -112,10 +113,10 @@ final class LedPartition {
         advance(now.pointer());
         List<LocalSegment> awaiting = now.log()
                 .map(log -> log.local()
-                        .awaitingCopy(Math.max(scannedTo, now.pointer().next()), now.diskIsFull(), host.wallMs()))
+                        .awaitingCopy(Math.max(scannedTo, now.pointer().next()), now.hurries(), host.wallMs()))
                 .orElse(List.of());
         List<LocalSegment> due = now.log()
-                .map(log -> log.local().nextRound(awaiting, roundSegments, now.diskIsFull()))
+                .map(log -> log.local().nextRound(awaiting, roundSegments, now.hurries()))
                 .orElse(List.of());
         boolean roundIsDue = now.pointer().cut().isPresent()
                 || (now.log().isPresent() && !now.hasGap() && (!due.isEmpty() || now.manifestIsOutdated(folder)));
@@ -137,7 +138,8 @@ final class LedPartition {
         Optional<Blockage> blockage = objection
                 .map(text -> refuses ? text + "; writes are refused until then" : text)
                 .or(sweeps::objection)
-                .map(text -> continued(Blockage.Reason.AHEAD, text))
+                .map(text -> continued(
+                        StoreHistory.isOfLostManifest(text) ? Blockage.Reason.DAMAGED : Blockage.Reason.AHEAD, text))
                 .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()));
         status = Lags.of(status, now, awaiting, blockage, host.wallMs())
                 .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));

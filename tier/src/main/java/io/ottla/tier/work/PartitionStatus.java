@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * @param lagSegments the sealed segments that the store lacks
  * @param lagBytes their size
  * @param lagMs for how long the oldest of them has been due
+ * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all
  * @param dropped how many records of the log an adoption of the store would drop; empty unless the store is ahead
  */
 public record PartitionStatus(
@@ -21,9 +22,11 @@ public record PartitionStatus(
         int lagSegments,
         long lagBytes,
         long lagMs,
+        long unstoredMs,
         Optional<Blockage> blockage,
         Optional<Long> dropped) {
     PartitionStatus dropping(Optional<Long> records) {
-        return new PartitionStatus(id, localStart, localBytes, lagSegments, lagBytes, lagMs, blockage, records);
+        return new PartitionStatus(
+                id, localStart, localBytes, lagSegments, lagBytes, lagMs, unstoredMs, blockage, records);
     }
 }

@@ -28,6 +28,7 @@ final class PartitionSweeps {
     private final String folder;
     private final BooleanSupplier ended;
     private long dueMs = UNPLANNED;
+    private int adoptedFolders;
     private boolean running;
     private Optional<String> objection = Optional.empty();
 
@@ -49,6 +50,10 @@ final class PartitionSweeps {
         long nowMs = shared.host().uptimeMs();
         if (dueMs == UNPLANNED) {
             dueMs = nowMs + delayMs(now);
+        }
+        if (now.topic().adopted().size() != adoptedFolders) {
+            adoptedFolders = now.topic().adopted().size();
+            planIn(delayMs(now));
         }
         boolean knowsLog = now.log().isPresent() || !now.topic().enabled();
         if (!running

@@ -18,8 +18,9 @@ import java.util.Optional;
  * What the worker sees of a partition that this node leads, at one moment.
  *
  * @param log empty unless the replica leads in the metadata's epoch and has the metadata's pointer
+ * @param hurries whether the disk is full, or an operator waits for a flush
  */
-record Situation(Situation.Topic topic, TierPointer pointer, Optional<Situation.Log> log, boolean diskIsFull) {
+record Situation(Situation.Topic topic, TierPointer pointer, Optional<Situation.Log> log, boolean hurries) {
     /** What the partitions of a topic share. */
     record Topic(TopicFacts facts, int hash, boolean enabled, List<String> adopted, LogConfig config) {
         static Topic of(MetadataImage image, TopicImage topic, BrokerSettings settings) {

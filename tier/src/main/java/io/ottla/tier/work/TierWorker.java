@@ -76,6 +76,9 @@ public final class TierWorker {
         LogView seen;
 
         volatile @Nullable LedPartition led;
+
+        /** An operator waits for the store to have the offsets below this one. */
+        long flushTo;
     }
 
     private record Wish(int leaderEpoch, long start) {}
@@ -142,6 +145,21 @@ public final class TierWorker {
         look(id);
     }
 
+    /** Seals and copies what the logs that this node leads have now, whatever their lags are; of one topic, if one is named. */
+    public void flush(Optional<String> topic) {
+        for (TopicIdPartition id : List.copyOf(replicas.keySet())) {
+            Watched watched = replicas.get(id);
+            if (watched != null
+                    && watched.led != null
+                    && topic.map(id.topic()::equals).orElse(true)) {
+                host.replica(id)
+                        .ifPresent(replica ->
+                                watched.flushTo = replica.view().log().logEndOffset());
+                look(id);
+            }
+        }
+    }
+
     /** Finds the node's replicas anew if topics, brokers or settings have changed. */
     @SuppressWarnings("ReferenceEquality") // settings are replaced when they change
     private void place(MetadataImage image) {
@@ -177,6 +195,7 @@ public final class TierWorker {
     private static void resign(Watched watched) {
         Optional.ofNullable(watched.led).ifPresent(LedPartition::end);
         watched.led = null;
+        watched.flushTo = 0;
     }
 
     private void look(TopicIdPartition id) {
@@ -192,6 +211,11 @@ public final class TierWorker {
         local.ifPresent(log -> {
             long below = log.trimBelow(host.wallMs());
             long rollAt = log.rollAt(host.settings().getLong("log.retention.check.interval.ms"), host.wallMs());
+            if (log.config().copies()
+                    && log.active().bytes() > 0
+                    && log.active().baseOffset() < watched.flushTo) {
+                rollAt = log.active().baseOffset();
+            }
             if (below > 0 || rollAt != LocalLog.NO_ROLL) {
                 host.trim(id, new Partition.Trim(below, rollAt));
             }
@@ -203,11 +227,18 @@ public final class TierWorker {
             Optional<Situation.Log> log = replica.map(WorkerHost.Replica::view)
                     .filter(view -> leadsWith(view, partition, pointer))
                     .flatMap(view -> local.map(segments -> new Situation.Log(view.log(), segments)));
+            List<String> adopted = image.tiers().topic(topic.id()).adopted();
             led.look(new Situation(
-                    topics.computeIfAbsent(topic.id(), unused -> Situation.Topic.of(image, topic, host.settings())),
+                    topics.compute(
+                            topic.id(),
+                            (same, known) -> known != null && known.adopted().equals(adopted)
+                                    ? known
+                                    : Situation.Topic.of(image, topic, host.settings())),
                     pointer,
                     log,
-                    replica.filter(one -> fullDisks.contains(one.directory())).isPresent()));
+                    watched.flushTo > pointer.next()
+                            || replica.filter(one -> fullDisks.contains(one.directory()))
+                                    .isPresent()));
         });
     }
 

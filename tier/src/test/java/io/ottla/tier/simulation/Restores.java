@@ -20,11 +20,13 @@ final class Restores {
     private final World world;
     private final Store store;
     private final Journal journal;
+    private final Repairs repairs;
 
     Restores(Cluster cluster) {
         this.world = cluster.world;
         this.store = cluster.store;
         this.journal = cluster.journal;
+        this.repairs = new Repairs(cluster);
     }
 
     void check() {
@@ -54,6 +56,7 @@ final class Restores {
                         .map(topic -> topic.partitions().get(0).pointer())
                         .findFirst()
                         .orElse(TierPointer.NONE));
+                repairs.check();
             }
         } catch (IOException failure) {
             world.check(false, T14_RESTORES_ARE_WHOLE, "the restore fails: {}", failure.getMessage());

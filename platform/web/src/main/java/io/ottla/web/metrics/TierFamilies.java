@@ -45,6 +45,10 @@ record TierFamilies(TierStats tier, SeriesLimits limits, Omissions omissions) {
                         "For how long the oldest segment that the store lacks has been due",
                         (double) tier.lagMs() / 1000)
                 .gauge(
+                        OWN + "unstored_seconds",
+                        "The age of the oldest record that the store lacks",
+                        (double) tier.unstoredMs() / 1000)
+                .gauge(
                         OWN + "blocked_partitions",
                         "Partitions that do not copy to the store",
                         blocked,

@@ -9,6 +9,7 @@ import java.util.Map;
  * @param calls by the name that Kafka's metrics begin with, such as {@code RemoteCopy}
  * @param topics the sums over the partitions that the node leads, by topic
  * @param lagMs for how long the oldest segment that the store lacks has been due
+ * @param unstoredMs the age of the oldest record that the store lacks
  * @param blocked the partitions that do not copy, by reason
  */
 public record TierStats(
@@ -19,6 +20,7 @@ public record TierStats(
         long deleteLagSegments,
         long deleteLagBytes,
         long lagMs,
+        long unstoredMs,
         Map<String, Long> blocked,
         List<Requests> requests,
         Cache cache,

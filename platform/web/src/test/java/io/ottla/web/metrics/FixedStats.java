@@ -159,6 +159,7 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
                 1315,
                 1316,
                 1317,
+                1325,
                 Map.of("store", 1318L),
                 List.of(
                         new TierStats.Requests("put", "ok", 1319, 2_000_000_000),

@@ -16,8 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code tier} commands. They call the HTTP port of any node. */
-@Command(name = "tier", description = "Show, check and restore what tiered topics keep in the store.")
+@Command(name = "tier", description = "Show, check, repair and restore what tiered topics keep in the store.")
 public final class TierCommand extends CommandGroup {
+    private static final String EXECUTE = "Do it. Without this, only the plan is shown.";
+
     private final Console console;
 
     public TierCommand(Console console) {
@@ -77,21 +79,93 @@ public final class TierCommand extends CommandGroup {
                             names = "--take-over",
                             description = "Own the lost cluster's objects, and delete them as they expire.")
                     boolean takeOver,
-            @Option(names = "--execute", description = "Do it. Without this, only the plan is shown.")
-                    boolean execute) {
-        if (inPlace && (from != null || takeOver)) {
-            throw new UsageError("--in-place goes with neither --from nor --take-over");
+            @Option(
+                            names = "--all-offsets",
+                            description = "Also restore the offsets of Streams applications whose changelogs are lost.")
+                    boolean allOffsets,
+            @Option(names = "--execute", description = EXECUTE) boolean execute) {
+        if (inPlace && (from != null || takeOver || allOffsets)) {
+            throw new UsageError("--in-place goes with neither --from nor --take-over, nor with --all-offsets");
         }
         boolean lists = from == null && !inPlace;
         if (lists && (execute || takeOver || common.topic != null)) {
             throw new UsageError(
                     "name the lost cluster with --from CLUSTER_ID; '" + Launcher.name() + " tier restore' lists them");
         }
-        String path = "/tier/restores?in_place=" + inPlace + "&take_over=" + takeOver + "&execute=" + execute;
+        String path = "/tier/restores?in_place=" + inPlace + "&take_over=" + takeOver + "&all_offsets=" + allOffsets
+                + "&execute=" + execute;
         int exitCode = follow(common, path + TierApi.parameter("from", from), "The store has nothing to restore.");
-        if (!execute && !lists && exitCode == 0) {
+        return ended(exitCode, execute || lists, "restore");
+    }
+
+    @Command(name = "take-over", description = "Own the objects of restored topics, and delete them as they expire.")
+    int takeOver(
+            @Mixin Common common,
+            @Option(
+                            names = "--from",
+                            required = true,
+                            paramLabel = "CLUSTER_ID",
+                            description = "The lost cluster, which must be gone for good.")
+                    String from,
+            @Option(names = "--execute", description = EXECUTE) boolean execute) {
+        String path = "/tier/take-overs?execute=" + execute + TierApi.parameter("from", from);
+        return ended(follow(common, path, "The store has nothing to take over."), execute, "take over");
+    }
+
+    /** The options of {@code tier repair}. */
+    static final class Repair {
+        @Option(
+                names = "--from",
+                paramLabel = "CLUSTER_ID",
+                description = "Repair a lost cluster's folders, before their restore.")
+        private @Nullable String from;
+
+        @Option(
+                names = "--folder",
+                paramLabel = "CLUSTER_ID/TOPIC_ID",
+                description = "A folder of --topic that no manifest names.")
+        private @Nullable String folder;
+
+        @Option(names = "--records", description = "Also read every record, and count damaged ones as lost.")
+        private boolean records;
+
+        @Option(names = "--accept-loss", description = "Give up the offsets whose objects are lost.")
+        private boolean acceptLoss;
+
+        @Option(
+                names = "--last-round",
+                description = "With --from: also take the newest objects, whose upload may be unfinished.")
+        private boolean lastRound;
+
+        @Option(names = "--execute", description = EXECUTE)
+        private boolean execute;
+    }
+
+    @Command(name = "repair", description = "Make lost or damaged manifests anew from the objects in the store.")
+    int repair(@Mixin Common common, @Mixin Repair repair) {
+        if (repair.lastRound && repair.from == null) {
+            throw new UsageError("--last-round needs --from: this cluster knows which rounds it has committed");
+        }
+        if (repair.folder != null && common.topic == null) {
+            throw new UsageError("--folder needs --topic");
+        }
+        String path = "/tier/repairs?execute=" + repair.execute + "&records=" + repair.records + "&accept_loss="
+                + repair.acceptLoss + "&last_round=" + repair.lastRound + TierApi.parameter("from", repair.from)
+                + TierApi.parameter("folder", repair.folder);
+        return ended(follow(common, path, "No topic is tiered."), repair.execute, "repair");
+    }
+
+    @Command(
+            name = "flush",
+            description = "Copy all records to the store now, and save offsets, schemas, quotas and ACLs.")
+    int flush(@Mixin Common common) {
+        return follow(common, "/tier/flushes?execute=true", "No topic is tiered.");
+    }
+
+    private int ended(int exitCode, boolean executed, String verb) {
+        if (!executed && exitCode == 0) {
             console.out().flush();
-            console.err().println("Nothing was changed. Add --execute to restore.");
+            console.err().println("Nothing was changed. Add --execute to " + verb + ".");
         }
         return exitCode;
     }

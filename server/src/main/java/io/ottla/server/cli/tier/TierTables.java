@@ -45,6 +45,7 @@ public final class TierTables {
                 "IN-STORE",
                 "ON-DISK",
                 "LAG",
+                "UNSTORED",
                 "BLOCKED");
         Set<String> said = new HashSet<>();
         for (TierStatus.PartitionRow row : rows) {
@@ -59,6 +60,7 @@ public final class TierTables {
                     bytes(row.localBytes()),
                     bytes(row.lagBytes())
                             + (row.lagMs() == null || row.lagMs() < 1000 ? "" : ", " + row.lagMs() / 1000 + " s"),
+                    row.unstoredMs() == null ? "-" : (row.unstoredMs() + 999) / 1000 + " s",
                     Words.orDash(row.blocked())
                             + (row.reason() == null || !said.add(row.reason()) ? "" : ": " + row.reason()));
         }

@@ -15,6 +15,7 @@ const PARTITIONS = [
   numberColumn('On disk', 'local_bytes', formatBytes),
   numberColumn('To copy', 'lag_bytes', formatBytes),
   numberColumn('Due for', 'lag_ms', (ms) => formatDuration(ms || null)),
+  numberColumn('Oldest unstored', 'unstored_ms', (ms) => formatDuration(ms || null)),
 ];
 
 /** Says that a tiered topic does not copy, whichever tab is open. */

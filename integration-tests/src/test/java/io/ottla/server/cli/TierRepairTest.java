@@ -1,0 +1,175 @@
+package io.ottla.server.cli;
+
+import static io.ottla.integration.tier.TieredTopic.PATIENCE;
+import static io.ottla.integration.tier.TieredTopic.files;
+import static io.ottla.integration.tier.TieredTopic.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.tier.TieredTopic;
+import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands {@code tier repair}, {@code tier take-over} and {@code tier flush}. */
+@Tag("system")
+@Tag("part:tier")
+class TierRepairTest {
+    @TempDir
+    Path folder;
+
+    private Path store() {
+        return folder.resolve("store");
+    }
+
+    private OttlaCluster.Builder nodes() throws IOException {
+        return TieredTopic.nodesWithStore(Files.createDirectories(store())).set("offsets.topic.num.partitions", "1");
+    }
+
+    private static Admin admin(OttlaCluster cluster) {
+        return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+    }
+
+    /** Four entries of 100 records, each from a round of its own. */
+    private static TieredTopic events(OttlaCluster cluster, Admin admin) throws Exception {
+        TieredTopic events = TieredTopic.create(cluster, admin, "events", List.of(1));
+        for (int from = 0; from < 400; from += 100) {
+            events.write(from, from + 100);
+            new Operator(cluster).tier(1, 0, "flush");
+        }
+        return events.flushToStore();
+    }
+
+    private static void delete(List<Path> files) throws IOException {
+        for (Path file : files) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    @Test
+    void aPartitionGetsItsManifestBackAndGivesRangesUpOnlyWhenTold() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic events = events(cluster, admin);
+            Path partition = events.folderIn(store()).resolve("0");
+            assertThat(operator.tier(1, 0, "repair --execute")).contains("ok topic events");
+
+            cluster.stopBroker(1);
+            delete(files(partition.resolve("m"), ""));
+            cluster.startBroker(1);
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(operator.tier(1, 0, "status")).contains("damaged:", "ottla tier repair"));
+            assertThat(operator.tier(1, 0, "repair")).contains("planned partition events-0", "from 0 to 399");
+            assertThat(files(partition.resolve("m"), "")).isEmpty();
+            operator.tier(1, 0, "repair --execute");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 400));
+
+            events.write(400, 500);
+            operator.tier(1, 0, "flush");
+            events.flushToStore();
+            List<Path> pieces = files(partition, ".log");
+            cluster.stopBroker(1);
+            delete(List.of(pieces.get(0), pieces.get(2), pieces.get(4)));
+            delete(files(partition.resolve("m"), ""));
+            cluster.startBroker(1);
+            assertThat(operator.tier(1, 1, "repair --execute"))
+                    .contains("add --accept-loss to give up the offsets 0 to 99, 200 to 299, 400 to 499");
+            operator.tier(1, 0, "repair --accept-loss --execute");
+
+            events.write(500, 600);
+            operator.tier(1, 0, "flush");
+            assertThat(events.readFrom(100))
+                    .isEqualTo(Stream.of(numbers(100, 200), numbers(300, 400), numbers(500, 600))
+                            .flatMap(List::stream)
+                            .toList());
+            assertThat(operator.tier(1, 0, "check --records")).contains("ok topic events");
+        }
+    }
+
+    @Test
+    void aLostClustersTopicIsRepairedRestoredAndThenTakenOver() throws Exception {
+        Path topic;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            TieredTopic events = events(cluster, admin);
+            topic = events.folderIn(store());
+            cluster.createTopic("billing-v2-totals-changelog", 1);
+            for (String group : List.of("billing", "billing-v2")) {
+                admin.alterConsumerGroupOffsets(group, Map.of(events.partition(), new OffsetAndMetadata(7)))
+                        .all()
+                        .get();
+            }
+            events.write(400, 500);
+            Operator operator = new Operator(cluster);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 0, "status --json"))
+                            .containsPattern("\"unstored_?[mM]s\" : [1-9]"));
+            operator.tier(1, 0, "flush");
+        }
+        delete(files(topic.resolve("0/m"), ""));
+        List<Path> objects = files(topic, "");
+        String from = " --from " + topic.getParent().getFileName();
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            assertThat(operator.tier(1, 1, "restore" + from)).contains("ottla tier repair");
+            String named = " --folder " + store().relativize(topic) + " --topic";
+            assertThat(operator.tier(1, 1, "repair" + from)).contains(named);
+            assertThat(operator.tier(1, 0, "repair" + from + named + " events"))
+                    .contains("from 0 to 399", "400 to 499 are of a round that its leader may not have finished");
+            operator.tier(1, 0, "repair --last-round --execute" + from + named + " events");
+
+            assertThat(operator.tier(1, 0, "restore --execute" + from))
+                    .contains("restored group billing: 1 offset", "skipped application billing-v2: it gets no offsets");
+            assertThat(operator.tier(1, 0, "restore --execute --all-offsets" + from))
+                    .contains("restored group billing-v2");
+            TieredTopic events = new TieredTopic(cluster, admin, "events");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 500));
+            events.deleteBefore(200);
+            events.write(500, 600);
+            operator.tier(1, 0, "flush");
+
+            assertThat(operator.tier(1, 0, "take-over" + from)).contains("planned topic events: it owns the folder");
+            assertThat(files(topic, "")).containsAll(objects);
+            operator.tier(1, 0, "take-over --execute" + from);
+            await().atMost(PATIENCE).until(() -> files(topic, ".log").size() == 3);
+            assertThat(operator.tier(1, 0, "take-over --execute" + from)).contains("it owns its objects already");
+            assertThat(events.readFrom(200)).isEqualTo(numbers(200, 600));
+        }
+    }
+
+    @Test
+    void aClusterThatStillRunsIsNotTakenOver() throws Exception {
+        try (OttlaCluster old = nodes().start();
+                Admin oldAdmin = admin(old);
+                OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            TieredTopic original = events(old, oldAdmin);
+            String from = " --execute --from "
+                    + oldAdmin.describeCluster().clusterId().get();
+            Operator operator = new Operator(cluster);
+            operator.tier(1, 0, "restore" + from);
+            TieredTopic restored = new TieredTopic(cluster, admin, "events");
+            for (int first = 1_000; first < 1_300; first += 100) {
+                restored.write(first, first + 100);
+                operator.tier(1, 0, "flush");
+            }
+            original.write(400, 410);
+            new Operator(old).tier(1, 0, "flush");
+
+            assertThat(operator.tier(1, 1, "take-over" + from)).contains("from offset 400 on that were not restored");
+            assertThat(files(store(), "taken-over")).isEmpty();
+        }
+    }
+}

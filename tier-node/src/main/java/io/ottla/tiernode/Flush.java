@@ -1,0 +1,129 @@
+package io.ottla.tiernode;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.time.Uptime;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+
+/** Brings into the store what the tiered topics have when it begins, and then saves the state. A restore then lacks only what came later. */
+record Flush(TierContext context, StatusCollector statuses, Optional<String> topic) implements Job.Work {
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    /** A new leader has not heard of the flush. */
+    private static final long ASK_EVERY_MS = 5_000;
+
+    /** A partition that stays blocked for so long fails. */
+    private static final long PATIENCE_MS = 20_000;
+
+    @Override
+    public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        List<TopicImage> topics = context.tieredTopics(topic).stream()
+                .filter(one -> copies(job, one))
+                .toList();
+        Map<TopicIdPartition, Long> ends = ends(job, topics);
+        Map<TopicIdPartition, Long> waiting = new HashMap<>(ends);
+        Map<TopicPartition, Long> blockedSinceMs = new HashMap<>();
+        long askAtMs = Uptime.ms();
+        while (true) {
+            waiting.entrySet().removeIf(end -> context.pointer(end.getKey()).next() >= end.getValue());
+            if (waiting.isEmpty()) {
+                break;
+            }
+            if (Uptime.ms() >= askAtMs) {
+                giveUpBlocked(job, waiting, blockedSinceMs);
+                askAtMs = Uptime.ms() + ASK_EVERY_MS;
+            }
+            job.requireCaller();
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+        for (TopicImage one : topics) {
+            if (TierContext.partitions(one).stream()
+                    .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE))) {
+                job.did("topic", one.name(), "the store has all records from before this command");
+            }
+        }
+        StateSaver.save(context, store, keys);
+        job.did("state", "", "offsets, schemas, quotas and ACLs are saved");
+    }
+
+    private boolean copies(Job job, TopicImage one) {
+        boolean copies = context.logConfig(one).tier().copies();
+        if (!copies) {
+            job.fail("topic", one.name(), "it copies nothing, because remote.log.copy.disable is true");
+        }
+        return copies;
+    }
+
+    private Map<TopicIdPartition, Long> ends(Job job, List<TopicImage> topics) throws IOException {
+        List<TopicIdPartition> ids = topics.stream()
+                .flatMap(one -> TierContext.partitions(one).stream())
+                .toList();
+        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+        ids.forEach(id -> latest.put(id.topicPartition(), OffsetSpec.latest()));
+        Map<TopicIdPartition, Long> ends = new HashMap<>();
+        try (Admin admin = context.openAdmin()) {
+            ListOffsetsResult found = admin.listOffsets(latest);
+            for (TopicIdPartition id : ids) {
+                try {
+                    ends.put(
+                            id,
+                            result(found.partitionResult(id.topicPartition())).offset());
+                } catch (KafkaException failure) {
+                    job.fail(
+                            "partition",
+                            id.topicPartition().toString(),
+                            "no leader tells its end: " + TierContext.reason(failure));
+                }
+            }
+        }
+        return ends;
+    }
+
+    /** Asks the leaders of the waiting partitions again, and fails those that have long been blocked. */
+    private void giveUpBlocked(Job job, Map<TopicIdPartition, Long> waiting, Map<TopicPartition, Long> blockedSinceMs) {
+        Map<TopicPartition, String> reasons = new HashMap<>();
+        for (TierStatus.PartitionRow row : statuses.flush(topic).join().partitions()) {
+            TopicPartition partition = new TopicPartition(row.topic(), row.partition());
+            if (row.blocked() != null) {
+                reasons.put(partition, Objects.requireNonNullElse(row.reason(), row.blocked()));
+            } else if (row.localStart() != null && row.unstoredMs() == null) {
+                reasons.put(partition, "its leader is of version 0.2.0, which cannot flush");
+            }
+        }
+        for (TopicIdPartition id : waiting.keySet()) {
+            if (!context.image().tiers().topic(id.topicId()).enabled()) {
+                reasons.put(id.topicPartition(), "it was deleted or switched off meanwhile");
+            }
+        }
+        blockedSinceMs.keySet().retainAll(reasons.keySet());
+        for (TopicIdPartition id : List.copyOf(waiting.keySet())) {
+            String reason = reasons.get(id.topicPartition());
+            if (reason != null
+                    && Uptime.ms() - blockedSinceMs.computeIfAbsent(id.topicPartition(), first -> Uptime.ms())
+                            >= PATIENCE_MS) {
+                waiting.remove(id);
+                job.fail(
+                        "partition",
+                        id.topicPartition().toString(),
+                        "the store lacks the offsets from "
+                                + context.pointer(id).next() + " on: " + reason);
+            }
+        }
+    }
+}

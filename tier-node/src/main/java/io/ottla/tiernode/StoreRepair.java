@@ -1,0 +1,267 @@
+package io.ottla.tiernode;
+
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.TopicFacts;
+import io.ottla.tier.restore.Chain;
+import io.ottla.tier.restore.FoundPartition;
+import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.PartitionRepair;
+import io.ottla.tier.restore.RepairPlan;
+import io.ottla.tier.restore.RepairedManifest;
+import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.store.ObjectStore;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+
+/** Makes lost or damaged manifests anew: those of this cluster's topics, or those of a lost cluster before its restore. */
+record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wish wish) implements Job.Work {
+    /**
+     * What the operator has asked for.
+     *
+     * @param from a lost cluster
+     * @param folder a folder of the topic that no manifest names
+     */
+    record Wish(
+            Optional<String> topic,
+            Optional<String> from,
+            Optional<String> folder,
+            boolean records,
+            boolean acceptsLoss,
+            boolean lastRound) {}
+
+    @Override
+    public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        TopicRestore topics = new TopicRestore(context, job, store);
+        if (wish.from().isPresent()) {
+            repairLost(topics, wish.from().get());
+            return;
+        }
+        for (TopicImage topic : context.tieredTopics(wish.topic())) {
+            boolean whole = true;
+            for (TopicIdPartition id : TierContext.partitions(topic)) {
+                whole &= !repairOwn(topics, keys, topic, id);
+                job.sawPartition();
+            }
+            if (whole) {
+                job.add(JobReport.Outcome.OK, "topic", topic.name(), "its manifests and their objects are whole");
+            }
+        }
+    }
+
+    /** Returns whether the partition needed a repair. */
+    private boolean repairOwn(TopicRestore topics, Keys keys, TopicImage topic, TopicIdPartition id)
+            throws IOException {
+        Job job = topics.job();
+        String name = id.topicPartition().toString();
+        TierPointer pointer = context.pointer(id);
+        List<String> adopted = context.image().tiers().topic(topic.id()).adopted();
+        RepairPlan plan = planner(topics.store(), keys.partition(id))
+                .ofCommitted(
+                        pointer,
+                        context.image()
+                                .topics()
+                                .topic(topic.id())
+                                .orElse(topic)
+                                .partitions()
+                                .get(id.partition())
+                                .leaderEpoch(),
+                        Stream.concat(adopted.stream(), wish.folder().stream())
+                                .map(folder -> folder + "/" + id.partition())
+                                .toList());
+        // A leader that commits deletes what the earlier manifest named.
+        if (plan instanceof RepairPlan.Whole || context.pointer(id).version() != pointer.version()) {
+            return !(plan instanceof RepairPlan.Whole) && again(job, name);
+        }
+        if (plan instanceof RepairPlan.Rebuild rebuild
+                && !rebuild.chain().gaps().isEmpty()) {
+            adviseOnGaps(job, id, pointer, rebuild.chain());
+        }
+        Optional<RepairPlan.Rebuild> agreed = agreed(job, name, plan);
+        if (agreed.isPresent()) {
+            TopicFacts facts = TopicFacts.of(
+                    context.image(), topic, context.broker().settings().get());
+            if (!job.executes
+                    || topics.ask(
+                            "partition",
+                            name,
+                            new TierChange.Repair(
+                                    id.topicId(), id.partition(), write(topics, agreed.get(), facts, adopted)))) {
+                tell(job, name, agreed.get());
+            }
+        }
+        return true;
+    }
+
+    private static boolean again(Job job, String partition) {
+        job.fail("partition", partition, "its leader has committed a manifest meanwhile; run the command again");
+        return true;
+    }
+
+    private void adviseOnGaps(Job job, TopicIdPartition id, TierPointer pointer, Chain chain) {
+        String name = id.topicPartition().toString();
+        if (pointer.history() > 0
+                && wish.folder().isEmpty()
+                && chain.gaps().get(0).first() == chain.start()) {
+            job.note(
+                    "partition",
+                    name,
+                    "if the topic was restored, its older records are in the old cluster's folder: name that with --folder");
+        }
+        long gapsEnd = chain.gaps().get(chain.gaps().size() - 1).next();
+        statuses.collect(Optional.of(id.topic())).join().partitions().stream()
+                .filter(row -> row.partition() == id.partition())
+                .flatMap(row -> Stream.ofNullable(row.localStart()))
+                .filter(localStart -> localStart < gapsEnd)
+                .forEach(localStart -> job.note(
+                        "partition",
+                        name,
+                        "the leader's disk still has the offsets from " + localStart
+                                + " on; read them before you give them up"));
+    }
+
+    private void repairLost(TopicRestore topics, String from) throws IOException {
+        Job job = topics.job();
+        Restorer restorer = new Restorer(
+                topics.store(),
+                FoundPartition::outline,
+                (folder, why) -> {},
+                (folder, why) -> job.add(
+                        wish.topic().isEmpty() ? JobReport.Outcome.FAILED : JobReport.Outcome.NOTE,
+                        "folder",
+                        folder,
+                        "no manifest is left to tell its topic; name it with --folder " + folder + " --topic NAME"));
+        List<String> folders = context.lostFolders(restorer, from);
+        if (wish.folder().isPresent() && folders.contains(wish.folder().get())) {
+            String folder = wish.folder().get();
+            Optional<FoundTopic> named = new Restorer(topics.store())
+                    .topics(List.of(folder), name -> true).stream().findAny();
+            repairLost(
+                    topics,
+                    folder,
+                    named.isPresent() ? named.get().newest().topic() : guessed(topics, folder),
+                    named.map(one -> one.newest().adopted()).orElse(List.of()));
+            return;
+        }
+        List<FoundTopic> found = wish.folder().isPresent()
+                ? List.of()
+                : restorer.topics(
+                        folders, name -> wish.topic().map(name::equals).orElse(true));
+        if (found.isEmpty()) {
+            job.fail("cluster", from, "the store has no such cluster, topic or folder with a manifest");
+        }
+        for (FoundTopic topic : found) {
+            repairLost(
+                    topics,
+                    topic.folder(),
+                    topic.newest().topic(),
+                    topic.newest().adopted());
+        }
+    }
+
+    /** Without a retention, so that the restore deletes nothing on a guess. */
+    private TopicFacts guessed(TopicRestore topics, String folder) throws IOException {
+        int partitions = 1
+                + topics.store().folders(folder).stream()
+                        .filter(name -> name.matches("\\d{1,6}"))
+                        .mapToInt(Integer::parseInt)
+                        .max()
+                        .orElse(0);
+        String name = wish.topic().orElseThrow();
+        topics.job()
+                .note(
+                        "topic",
+                        name,
+                        "its settings are lost; it gets " + Job.count(partitions, "partition")
+                                + ", 3 replicas and no retention");
+        return new TopicFacts(
+                name,
+                partitions,
+                3,
+                Map.of("remote.storage.enable", "true", "retention.ms", "-1", "retention.bytes", "-1"));
+    }
+
+    private void repairLost(TopicRestore topics, String folder, TopicFacts facts, List<String> adopted)
+            throws IOException {
+        Job job = topics.job();
+        boolean whole = true;
+        for (int number : IntStream.range(0, facts.partitions()).toArray()) {
+            RepairPlan plan = planner(topics.store(), folder + "/" + number).ofLost(wish.lastRound());
+            job.sawPartition();
+            whole &= plan instanceof RepairPlan.Whole;
+            String name = facts.name() + "-" + number;
+            Optional<RepairPlan.Rebuild> agreed = agreed(job, name, plan);
+            if (agreed.isPresent()) {
+                if (job.executes) {
+                    write(topics, agreed.get(), facts, adopted);
+                }
+                tell(job, name, agreed.get());
+            }
+        }
+        if (whole) {
+            job.add(JobReport.Outcome.OK, "topic", facts.name(), "its manifests and their objects are whole");
+        }
+    }
+
+    private PartitionRepair planner(ObjectStore store, String folder) {
+        return new PartitionRepair(
+                store, folder, wish.records(), context.broker().clock().millis());
+    }
+
+    /** The plan if it may be carried out; if not, the job has the reason. */
+    private Optional<RepairPlan.Rebuild> agreed(Job job, String partition, RepairPlan plan) {
+        if (plan instanceof RepairPlan.Refused refused) {
+            job.fail("partition", partition, refused.why());
+        } else if (plan instanceof RepairPlan.Rebuild rebuild) {
+            if (rebuild.chain().gaps().isEmpty() || wish.acceptsLoss()) {
+                return Optional.of(rebuild);
+            }
+            job.fail(
+                    "partition",
+                    partition,
+                    "put the lost objects back, or add --accept-loss to give up the offsets "
+                            + words(rebuild.chain().gaps()));
+        }
+        return Optional.empty();
+    }
+
+    private TierPointer write(TopicRestore topics, RepairPlan.Rebuild plan, TopicFacts facts, List<String> adopted)
+            throws IOException {
+        return new RepairedManifest(
+                        topics.store(),
+                        plan,
+                        new SecureRandom()::nextLong,
+                        context.broker().clock().millis())
+                .write(facts, adopted);
+    }
+
+    private static void tell(Job job, String partition, RepairPlan.Rebuild plan) {
+        Chain chain = plan.chain();
+        job.did(
+                "partition",
+                partition,
+                "a new manifest of " + Job.count(chain.entries().size(), "segment") + " has the offsets from "
+                        + chain.start() + " to " + (chain.end() - 1)
+                        + (chain.gaps().isEmpty() ? "" : ", and gives up " + words(chain.gaps())));
+        if (!plan.leftOut().isEmpty()) {
+            job.note(
+                    "partition",
+                    partition,
+                    "the offsets " + words(plan.leftOut()) + " are of a round that its leader may not have finished."
+                            + " They are neither listed nor deleted; --last-round lists them");
+        }
+    }
+
+    private static String words(List<Chain.Gap> gaps) {
+        return gaps.stream().map(Chain.Gap::toString).collect(Collectors.joining(", "));
+    }
+}
