@@ -67,6 +67,10 @@ enum Act {
     POWER_OFF_AND_KILL(scripted(PowerActs::oneAndKillOthers), Need.DISKS),
     POWER_OFF_ALL(scripted(PowerActs::all), Need.DISKS),
 
+    STOP_STORE(scripted(StoreActs::stop), Need.STORE, Need.PLAINTEXT),
+    CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.PLAINTEXT),
+    ELECT_UNCLEANLY(scripted(StoreActs::electUncleanly), Need.STORE, Need.PLAINTEXT),
+
     REMOVE_SEGMENT(scripted(DamageActs::removeSegment)),
     SHORTEN_SEGMENT(scripted(DamageActs::shortenSegment)),
     FLIP_BIT(scripted(DamageActs::flipBit)),
@@ -80,6 +84,8 @@ enum Act {
     enum Need {
         NETWORK,
         DISKS,
+        /** MinIO. Without it, tiered topics use a directory. */
+        STORE,
         /** The command line has no certificate, and secured nodes replicate over a port of their own. */
         PLAINTEXT
     }

@@ -3,6 +3,7 @@ package io.ottla.multinode.faults;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.Wholeness;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.Workload;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -28,8 +29,7 @@ final class FaultRun {
 
     static void run(Plan plan, boolean secured) {
         try (Stage stage = new Stage(plan.nodes())) {
-            stage.start(
-                    plan.chapters().stream().anyMatch(chapter -> chapter.loads().contains(Loads.TIERED)), secured);
+            stage.start(plan.chapters().stream().anyMatch(Plan.Chapter::needsStore), secured);
             FaultRun run = new FaultRun(plan, stage, secured);
             run.playAll();
             stage.forget();
@@ -63,6 +63,11 @@ final class FaultRun {
             loads.forEach(Load::beforeFault);
             tell("check the histories of " + topics);
             loads.forEach(Load::finish);
+            int tiered = chapter.loads().indexOf(Loads.TIERED);
+            if (tiered >= 0 && stage.has(Act.Need.PLAINTEXT)) {
+                tell("restore " + topics.get(tiered) + " in a new cluster");
+                StoreActs.restore(stage, topics.get(tiered), (Workload) loads.get(tiered));
+            }
         } finally {
             loads.forEach(Load::close);
         }

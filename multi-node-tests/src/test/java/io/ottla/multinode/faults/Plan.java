@@ -26,12 +26,20 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     private static final String SHORT_ACTS =
             "fill-all-disks,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
 
-    private static final String ACTS_ON_PARTS =
-            Form.of("power-off-all", "kill,pause,replace-disk,kill@controller,kill-all,power-off-all");
+    private static final String ACTS_ON_PARTS = Form.of(
+            "power-off-all",
+            "kill,pause,replace-disk,kill@controller,kill-all,power-off-all,stop-store,cut-store,elect-uncleanly");
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */
-    record Chapter(List<Loads> loads, List<Round> rounds) {}
+    record Chapter(List<Loads> loads, List<Round> rounds) {
+        boolean needsStore() {
+            return loads.contains(Loads.TIERED)
+                    || rounds.stream()
+                            .flatMap(round -> round.strikes().stream())
+                            .anyMatch(strike -> strike.act().needs().contains(Act.Need.STORE));
+        }
+    }
 
     /** Reads the properties that {@code make faults} sets. Without any, a last chapter has a tiered topic and a queue. */
     static Plan of(Properties given) {

@@ -4,10 +4,14 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.FaultyDisk;
 import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.NodeNetwork;
 import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.Site;
 import io.ottla.multinode.harness.TlsPorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,6 +40,7 @@ final class Stage implements AutoCloseable {
     private final Optional<List<FaultyDisk>> disks;
     private final List<Site> sites;
     private final Deque<Site> vacant;
+    private Optional<S3Server> store = Optional.empty();
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
 
     /** Prepares for so many nodes. */
@@ -75,8 +80,8 @@ final class Stage implements AutoCloseable {
                 .with("log.retention.check.interval.ms", "1000")
                 .renamed(folder.getFileName() + "-node");
         if (tiered) {
-            settings = settings.with("remote.log.storage.system.enable", "true")
-                    .with("ottla.tier.url", folder.resolve("store").toUri().toString());
+            store = ifPossible(Act.Need.STORE, this::startStore);
+            settings = withStore(settings);
         }
         Security security = new Security(folder, sites);
         cluster = Optional.of(ClusterOfProcesses.start(
@@ -87,6 +92,30 @@ final class Stage implements AutoCloseable {
             lacks.add(Act.Need.PLAINTEXT);
             security.admitClients(cluster());
         }
+    }
+
+    private S3Server startStore() {
+        String address = network.map(own -> own.host(NodeNetwork.TEST_HOST) + ":" + NodeNetwork.STORE_PORT)
+                .orElseGet(() -> FreePorts.addresses(1).get(0));
+        try {
+            return new S3Server(S3Server.Program.MINIO, folder.resolve("minio"), address);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    NodeSettings withStore(NodeSettings settings) {
+        NodeSettings tiered = settings.with("remote.log.storage.system.enable", "true");
+        for (Map.Entry<String, String> setting : store.map(S3Server::settings)
+                .orElse(Map.of("ottla.tier.url", folder.resolve("store").toUri().toString()))
+                .entrySet()) {
+            tiered = tiered.with(setting.getKey(), setting.getValue());
+        }
+        return tiered;
+    }
+
+    S3Server store() {
+        return store.orElseThrow();
     }
 
     /** One of three. */
@@ -133,12 +162,14 @@ final class Stage implements AutoCloseable {
     /** Ends the nodes and deletes all folders: for a run that passed. */
     void forget() {
         cluster.ifPresent(ClusterOfProcesses::closeAndForget);
+        store.ifPresent(S3Server::close);
         Folders.delete(folder);
     }
 
     @Override
     public void close() {
         cluster.ifPresent(ClusterOfProcesses::close);
+        store.ifPresent(S3Server::close);
         sites.forEach(site -> TlsPorts.use(site, Map.of()));
         network.ifPresent(NodeNetwork::close);
     }

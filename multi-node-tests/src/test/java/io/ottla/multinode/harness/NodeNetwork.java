@@ -15,7 +15,11 @@ import java.util.stream.Stream;
  */
 public final class NodeNetwork implements AutoCloseable {
     private static final int SUBNETS = 250;
-    private static final int TEST_HOST = 254;
+    /** The host on which the test itself runs. */
+    public static final int TEST_HOST = 254;
+
+    /** Where an object store listens on that host. */
+    public static final int STORE_PORT = 9000;
 
     private final int subnet;
     private final int hosts;
@@ -31,7 +35,9 @@ public final class NodeNetwork implements AutoCloseable {
         /** Those of connections to the Kafka port, in silence. */
         KAFKA_PORT("tcp dport " + Site.KAFKA_PORT + " drop"),
         /** Those of connections to the port of {@code --akka}, in silence. */
-        NODE_PORT("tcp dport " + Site.AKKA_PORT + " drop");
+        NODE_PORT("tcp dport " + Site.AKKA_PORT + " drop"),
+        /** The answers of the object store, in silence. */
+        STORE_PORT("tcp sport " + NodeNetwork.STORE_PORT + " drop");
 
         private final String rule;
 

@@ -34,11 +34,17 @@ public final class S3Server implements AutoCloseable {
 
     private final Program program;
     private final Path folder;
-    private final String address = FreePorts.addresses(1).get(0);
+    private final String address;
     private Process process;
 
     /** Starts a server that keeps its objects and its log in this folder. */
     public S3Server(Program program, Path folder) throws IOException {
+        this(program, folder, FreePorts.addresses(1).get(0));
+    }
+
+    /** The same at this host and port. */
+    public S3Server(Program program, Path folder, String address) throws IOException {
+        this.address = address;
         this.program = program;
         this.folder = folder;
         // Both programs take each folder in their data for a bucket.
