@@ -181,7 +181,8 @@ final class Rebuilding extends OnlineReplica {
                 || (leads && handover.offset() != tier.end())) {
             return proceed();
         }
-        if (need != Need.MARKERS) {
+        if (need != Need.MARKERS
+                || (role instanceof Partition.Lead next && log.tiered().contradicts(next, handover))) {
             rebuild(handover, leads);
         }
         boolean ended = !(role instanceof Partition.Lead lead) || log.tiered().endTransactions(lead, handover);

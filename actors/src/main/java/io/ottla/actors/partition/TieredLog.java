@@ -1,8 +1,10 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.marker.MarkerBatch;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.Adoption;
+import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.TierAlignment;
 import io.ottla.actors.partition.state.TierAlignment.Need;
@@ -55,8 +57,34 @@ final class TieredLog {
 
     Need needToLead(Partition.Lead lead) {
         boolean endsTransactions = log.isTiered() && endsOwnTransactions(lead);
-        return adoption.need(
-                TierAlignment.ofLeader(log.view(), log.tier(), endsTransactions ? log.producers() : List.of()));
+        Need need = TierAlignment.ofLeader(log.view(), log.tier(), endsTransactions ? log.producers() : List.of());
+        return adoption.need(need == Need.NOTHING && mayContradict(lead) ? Need.MARKERS : need);
+    }
+
+    /** A leader that this log has not followed may have ended one of its transactions in the other way, and copied it. */
+    private boolean mayContradict(Partition.Lead lead) {
+        PartitionImage partition = lead.partition();
+        return partition.uncleanEpoch() > 0
+                && partition.uncleanEpoch() == partition.leaderEpoch()
+                && log.isTiered()
+                && endsOwnTransactions(lead)
+                && log.tier().hasRecords()
+                && log.view().logEndOffset() > log.tier().end()
+                && log.producers().stream().anyMatch(producer -> producer.coordinatorEpoch() >= 0)
+                && log.tier()
+                        .manifest()
+                        .filter(name -> name.isWrittenBy(new FollowerLogView(log.view()).lastEpoch()))
+                        .isEmpty();
+    }
+
+    /** Whether the log has a marker that the store's outcome of its transaction forbids. */
+    boolean contradicts(Partition.Lead lead, Handover atEnd) {
+        long end = atEnd.offset();
+        return mayContradict(lead)
+                && log.view()
+                        .abortedTransactions(end, end + 1)
+                        .filter(aborted -> TierAlignment.contradicts(aborted, log.producers(), atEnd))
+                        .isPresent();
     }
 
     Need needToFollow() {

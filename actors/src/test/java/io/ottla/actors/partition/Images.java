@@ -29,6 +29,27 @@ public final class Images {
                 0);
     }
 
+    /** A partition whose only replica, on node 1, has just been elected uncleanly. */
+    static PartitionImage electedUncleanly(int leaderEpoch) {
+        return new PartitionImage(
+                0,
+                List.of(1),
+                List.of(1),
+                List.of(),
+                PartitionImage.NO_LEADER,
+                List.of(),
+                List.of(),
+                1,
+                leaderEpoch,
+                leaderEpoch,
+                List.of(),
+                0,
+                Optional.empty(),
+                false,
+                List.of(),
+                leaderEpoch);
+    }
+
     /** A partition with this leader and no reassignment. */
     public static PartitionImage of(
             int leader, int leaderEpoch, int partitionEpoch, List<Integer> replicas, List<Integer> isr) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
 import io.ottla.actors.partition.state.ReplicationRules;
@@ -20,6 +21,7 @@ import io.ottla.storage.RemoteLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.TierConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
@@ -36,6 +38,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers and batches that reach a replica after what they are about has changed. The simulations seldom or never get here. */
 class LateAnswersTest implements SimulatedHost.Surroundings {
@@ -147,6 +151,49 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
         answer(0, 10);
 
         assertThat(replica.handle().view().log().localStartOffset()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, false", "true, false", "false, true"})
+    void anUncleanLeaderKeepsItsMarkerOnlyIfTheStoreAgrees(boolean committedHere, boolean abortedInStore) {
+        writeTransaction(committedHere);
+
+        tell(new Partition.Configure(settings(pointer(0, 1))));
+        tell(new Partition.Lead(Images.electedUncleanly(2)));
+        store.asked
+                .get(0)
+                .complete(new Handover(
+                        1,
+                        List.of(new EpochStart(0, 0)),
+                        new ProducerStates(1).snapshot(),
+                        abortedInStore ? List.of(new AbortedTransaction(PRODUCER, 0, 1, 2)) : List.of()));
+        pass(0);
+
+        boolean kept = replica.handle().leadingView().log().localStartOffset() == 0;
+        assertThat(kept).isEqualTo(committedHere != abortedInStore);
+    }
+
+    @Test
+    void theLeaderThatHasCopiedLastNeedsNoStoreAfterItsCrash() {
+        writeTransaction(true);
+        ManifestName own = new ManifestName("c/t/0/m/00000000000000000001-0-00ff", 0, 0, 0);
+
+        tell(new Partition.Configure(
+                settings(new TierPointer(1, 0, Optional.of(own), 0, 1, 0, TierTotals.NONE, Optional.empty(), 1))));
+        tell(new Partition.Lead(Images.electedUncleanly(2)));
+
+        assertThat(replica.handle().leadingView()).isNotNull();
+    }
+
+    private void writeTransaction(boolean commits) {
+        lead(0, TierPointer.NONE);
+        tell(new Partition.VerifyTransaction(
+                new TransactionCheck(PRODUCER, (short) 0, reply -> reply.complete(Errors.NONE)), verified -> {}));
+        MemoryRecords record = MemoryRecords.withTransactionalRecords(
+                Compression.NONE, PRODUCER, (short) 0, 0, new SimpleRecord(0, new byte[1]));
+        tell(Partition.Append.ofCoordinator(record, (short) -1, 0, answer -> {}));
+        TransactionEnd end = new TransactionEnd(new TransactionalProducer(PRODUCER, (short) 0), 0, commits, false);
+        tell(Partition.Append.ofMarker(MarkerBatch.of(end, 0), false, 0, answer -> {}));
     }
 
     private void fromLeader(long offset) {

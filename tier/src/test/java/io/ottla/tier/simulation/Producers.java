@@ -72,7 +72,7 @@ final class Producers {
     /** Ends this share of the open transactions. Every leader is told the same outcome. */
     void endTransactions(double share) {
         for (HostedReplica leader : cluster.leaders()) {
-            for (ProducerStateSummary open : leader.producers()) {
+            for (ProducerStateSummary open : known(leader)) {
                 if (open.transactionStartOffset() >= 0 && world.chance(share)) {
                     boolean commits = open.transactionStartOffset() % 2 == 0;
                     TransactionEnd end = new TransactionEnd(
@@ -81,5 +81,21 @@ final class Producers {
                 }
             }
         }
+    }
+
+    /** A coordinator also ends a transaction that lies below the start of a leader's copy, and that only a follower remembers. */
+    private List<ProducerStateSummary> known(HostedReplica leader) {
+        List<ProducerStateSummary> known = new ArrayList<>(leader.producers());
+        if (!world.faulty && known.stream().allMatch(one -> one.transactionStartOffset() < 0)) {
+            cluster.replicas().stream()
+                    .filter(one -> one.isCurrent()
+                            && one.log().logEndOffset() == leader.log().logEndOffset())
+                    .flatMap(one -> one.producers().stream())
+                    .filter(one -> one.transactionStartOffset() >= 0
+                            && one.transactionStartOffset() < leader.log().logStartOffset())
+                    .limit(1)
+                    .forEach(known::add);
+        }
+        return known;
     }
 }

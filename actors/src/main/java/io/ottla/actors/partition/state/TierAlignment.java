@@ -9,9 +9,13 @@ import io.ottla.storage.EpochStart;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.TieredView;
+import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStateSummary;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -30,7 +34,7 @@ public final class TierAlignment {
         REBUILD,
         /** The log's records must be compared with those of an {@link Adoption adopted} store. */
         COMPARE,
-        /** The log has lost markers of transactions that have records in the store. */
+        /** The log may lack the markers of transactions that have records in the store, or have others. */
         MARKERS,
         /** A rebuild would save a follower from copying what the store has. */
         SHORTCUT
@@ -141,6 +145,28 @@ public final class TierAlignment {
                 .mapToInt(EpochStart::epoch)
                 .max()
                 .orElse(-1);
+    }
+
+    /**
+     * Whether a transaction that is open at the store's end has ended differently in this log (safety rule T8). Only a leader from an unclean
+     * election can have such a marker.
+     *
+     * @param aborted those of the log that touch the store's end
+     */
+    public static boolean contradicts(
+            List<AbortedTransaction> aborted, List<ProducerStateSummary> producers, Handover atEnd) {
+        Set<Long> inStore = crossing(atEnd.aborted(), atEnd.offset());
+        producers.stream()
+                .filter(one -> isOpenBelow(one, atEnd.offset()))
+                .forEach(open -> inStore.remove(open.producerId()));
+        return !inStore.equals(crossing(aborted, atEnd.offset()));
+    }
+
+    private static Set<Long> crossing(List<AbortedTransaction> aborted, long offset) {
+        return aborted.stream()
+                .filter(one -> one.firstOffset() < offset && one.lastOffset() >= offset)
+                .map(AbortedTransaction::producerId)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** The markers that end the log's open transactions as they ended in the store (safety rule T8). */
