@@ -5,6 +5,7 @@ import static io.ottla.integration.tier.TieredTopic.files;
 import static io.ottla.integration.tier.TieredTopic.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.metrics.ShownWarnings;
@@ -21,11 +22,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -185,6 +190,60 @@ class TierRestoreTest {
             assertThat(next).isGreaterThan(unsaved);
             assertThat(operator.tier(1, 0, restore)).contains("schemas: they are restored already");
             assertThat(register(cluster, "another", "double")).isEqualTo(next + 1);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aRestoreWhoseNodeIsKilledGoesOnWhenItIsRunAgain() throws Exception {
+        List<String> names =
+                numbers(10, 40).stream().map(number -> "t" + number).toList();
+        String restore;
+        int schema;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            restore = "restore --execute --take-over --from "
+                    + admin.describeCluster().clusterId().get();
+            for (String name : names) {
+                TieredTopic topic =
+                        TieredTopic.create(cluster, admin, name, List.of(1)).write(0, 10);
+                admin.alterConsumerGroupOffsets(name, Map.of(topic.partition(), new OffsetAndMetadata(7)))
+                        .all()
+                        .get();
+            }
+            schema = register(cluster, "first", "int");
+            new Operator(cluster).tier(1, 0, "flush");
+        }
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            for (Callable<Boolean> point : List.<Callable<Boolean>>of(
+                    () -> !admin.listTopics().names().get().isEmpty(),
+                    () -> admin.listTopics().names().get().size() > 15,
+                    () -> admin.listTopics().names().get().contains("_schemas"),
+                    () -> !admin.listGroups().all().get().isEmpty(),
+                    () -> admin.listGroups().all().get().size() >= names.size())) {
+                CompletableFuture<Throwable> run =
+                        CompletableFuture.supplyAsync(() -> catchThrowable(() -> operator.tier(1, 0, restore)));
+                await().atMost(PATIENCE).pollInterval(Duration.ofMillis(2)).until(point);
+                cluster.killBroker(1);
+                cluster.startBroker(1);
+                var unused = run.get();
+            }
+            operator.tier(1, 0, restore);
+
+            for (String name : names) {
+                TieredTopic topic = new TieredTopic(cluster, admin, name);
+                assertThat(topic.readFrom(0)).isEqualTo(numbers(0, 10));
+                assertThat(admin.listConsumerGroupOffsets(name)
+                                .partitionsToOffsetAndMetadata()
+                                .get()
+                                .get(topic.partition())
+                                .offset())
+                        .isEqualTo(7);
+            }
+            assertThat(register(cluster, "first", "int")).isEqualTo(schema);
+            operator.tier(1, 0, "check --records");
         }
     }
 

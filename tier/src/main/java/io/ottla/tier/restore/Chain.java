@@ -19,23 +19,23 @@ public record Chain(long start, long end, List<Entry> entries, List<Chain.Gap> g
     static Chain of(List<Upload> uploads, long start, long end) {
         List<Entry> entries = new ArrayList<>();
         List<Gap> gaps = new ArrayList<>();
-        long next = start;
+        long reached = start;
         for (Entry entry : uploads.stream()
                 .filter(Upload::whole)
                 .map(Upload::entry)
                 .filter(one -> one.nextOffset() > start && one.nextOffset() <= end)
                 .sorted(Comparator.comparingLong(Entry::firstOffset))
                 .toList()) {
-            if (entries.isEmpty() || entry.firstOffset() >= next) {
-                if (entry.firstOffset() > next) {
-                    gaps.add(new Gap(next, entry.firstOffset()));
+            if (entries.isEmpty() || entry.firstOffset() >= reached) {
+                if (entry.firstOffset() > reached) {
+                    gaps.add(new Gap(reached, entry.firstOffset()));
                 }
                 entries.add(entry);
-                next = entry.nextOffset();
+                reached = entry.nextOffset();
             }
         }
-        if (next < end) {
-            gaps.add(new Gap(next, end));
+        if (reached < end) {
+            gaps.add(new Gap(reached, end));
         }
         return new Chain(start, end, entries, gaps);
     }
