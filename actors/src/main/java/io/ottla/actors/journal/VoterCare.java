@@ -78,7 +78,7 @@ final class VoterCare {
         List<Integer> stuck = replication.stuckVoters(nowMs);
         List<VoterPlan.Standing> standings = candidates.stream()
                 .map(candidate -> new VoterPlan.Standing(
-                        stuck.contains(candidate.nodeId()) ? candidate.asSilent() : candidate,
+                        candidate.beside(voters, stuck),
                         nowMs - goneSinceMs.getOrDefault(candidate.directoryId(), nowMs)))
                 .toList();
         VoterRules now = rules.get();

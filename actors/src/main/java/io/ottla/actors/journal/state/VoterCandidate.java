@@ -1,6 +1,7 @@
 package io.ottla.actors.journal.state;
 
 import io.ottla.actors.remote.NodeAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -19,9 +20,12 @@ public record VoterCandidate(int nodeId, UUID directoryId, NodeAddress address, 
         this(nodeId, directoryId, address, Optional.empty(), live);
     }
 
-    /** The same broker, whose vote cannot be counted on. */
-    public VoterCandidate asSilent() {
-        return new VoterCandidate(nodeId, directoryId, address, rack, false);
+    /** The same broker, silent if its folder votes and its node's voter is stuck. The voter of a lost folder says nothing of the new one. */
+    public VoterCandidate beside(List<VoterAt> voters, List<Integer> stuckNodes) {
+        boolean votes = voters.stream().anyMatch(voter -> voter.directoryId().equals(directoryId));
+        return votes && stuckNodes.contains(nodeId)
+                ? new VoterCandidate(nodeId, directoryId, address, rack, false)
+                : this;
     }
 
     /** The candidate as a voter. */

@@ -73,6 +73,20 @@ class VoterPlanTest {
     }
 
     @Test
+    void theStuckVoterOfALostFolderDoesNotSilenceTheNewOne() {
+        VoterCandidate renewed = new VoterCandidate(3, new UUID(9, 3), voter(3).address(), true);
+        List<VoterPlan.Standing> brokers = new ArrayList<>(brokers(1, 2));
+        brokers.add(new VoterPlan.Standing(renewed.beside(voters(1, 2, 3), List.of(3)), 0));
+
+        assertThat(next(voters(1, 2, 3), brokers)).contains(new VoterPlan.Learn(renewed.asVoter()));
+        assertThat(standing(2, 0)
+                        .candidate()
+                        .beside(voters(1, 2, 3), List.of(2))
+                        .live())
+                .isFalse();
+    }
+
+    @Test
     void aDecommissionedVoterIsReplacedFirstIfItCanBe() {
         assertThat(PLAN.next(voters(1, 2, 3), brokers(1, 2, 3, 4), Set.of(2), Set.of()))
                 .contains(new VoterPlan.Learn(voter(4)));
