@@ -17,7 +17,7 @@ public record LocalLog(List<LocalSegment> segments, TierConfig config, long trim
 
     private static final long ROUND_BYTES = 128 << 20;
 
-    /** A round frees nothing before its commit, so a full disk needs short rounds. */
+    /** A round counts only from its commit, so a full disk and a flush need short rounds. */
     private static final long ROUND_BYTES_IN_A_HURRY = 8 << 20;
 
     /** The sealed segments. */
