@@ -1,7 +1,5 @@
 package io.ottla.storage;
 
-import io.ottla.storage.producer.ProducerMemory;
-
 /**
  * Settings of a log directory.
  *

@@ -4,7 +4,6 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.disk.StorageException;
-import io.ottla.storage.producer.ProducerMemory;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -11,7 +11,6 @@ import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskReserve;
-import io.ottla.storage.producer.ProducerMemory;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.LongSummaryStatistics;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.ottla.storage;
 import static io.ottla.storage.Fixture.NOW;
 import static io.ottla.storage.Fixture.idempotent;
 import static io.ottla.storage.Fixture.transactional;
-import static io.ottla.storage.producer.ProducerMemory.IDLE_MS;
+import static io.ottla.storage.ProducerMemory.IDLE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.append.AppendContext;
@@ -11,7 +11,6 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
-import io.ottla.storage.producer.ProducerMemory;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.ottla.actors.health;
 
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
-import io.ottla.storage.producer.ProducerMemory;
+import io.ottla.storage.ProducerMemory;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 

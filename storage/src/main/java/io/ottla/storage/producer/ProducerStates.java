@@ -43,11 +43,13 @@ public final class ProducerStates {
         nowMs = timeMs;
     }
 
-    long nowMs() {
+    /** The time of the day at the last append. */
+    public long nowMs() {
         return nowMs;
     }
 
-    int size() {
+    /** How many producers the log remembers. */
+    public int size() {
         return producers.size();
     }
 
@@ -227,7 +229,7 @@ public final class ProducerStates {
     }
 
     /** Returns false if all are in a transaction. */
-    boolean forgetOldest() {
+    public boolean forgetOldest() {
         for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
             if (!oldestFirst.next().inTransaction()) {
                 oldestFirst.remove();
@@ -238,7 +240,7 @@ public final class ProducerStates {
     }
 
     /** Goes by the node's time where that is known, because a busy producer may write old timestamps. */
-    void forgetSilent(long silenceMs) {
+    public void forgetSilent(long silenceMs) {
         for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
             ProducerEntry entry = oldestFirst.next();
             if (nowMs - (entry.seenMs == 0 ? Math.min(entry.lastTimestampMs, loadedMs) : entry.seenMs) < silenceMs) {

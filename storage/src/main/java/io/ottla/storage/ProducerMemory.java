@@ -1,5 +1,6 @@
-package io.ottla.storage.producer;
+package io.ottla.storage;
 
+import io.ottla.storage.producer.ProducerStates;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
