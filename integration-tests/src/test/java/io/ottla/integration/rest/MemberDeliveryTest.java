@@ -103,7 +103,7 @@ class MemberDeliveryTest {
     }
 
     @Test
-    void aCommitByAMemberThatHasNotJoinedIsAConflict() {
+    void aCommitByAMemberThatHasNotJoinedMayBeRepeated() {
         produce(1, 1);
         assertThat(offsets(owner, member("a", false) + "/records?timeout_ms=20000"))
                 .containsExactly(0L);
@@ -113,7 +113,7 @@ class MemberDeliveryTest {
                         member("b", false) + "/offsets",
                         json("{'offsets':[{'topic_name':'" + name + "','partition_id':0,'offset':1}]}"));
 
-        assertThat(answer.status()).as(answer.raw().body()).isEqualTo(409);
+        assertThat(answer.status()).as(answer.raw().body()).isEqualTo(503);
     }
 
     @Test

@@ -29,8 +29,8 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 public final class KafkaFailures {
     private static final int TOPIC_OR_PARTITION_UNKNOWN = 40403;
     private static final int BAD_REQUEST_FROM_BROKER = 40002;
-    private static final int CONFLICT = 40903;
     private static final int INVALID_TOPIC = 42206;
+    private static final int MEMBER_UNAVAILABLE = 50302;
     private static final int KAFKA_ERROR = 50002;
     private static final int KAFKA_RETRIABLE_ERROR = 50003;
     private static final int BROKER_NOT_AVAILABLE = 50302;
@@ -68,7 +68,8 @@ public final class KafkaFailures {
             return HttpError.of(404, message);
         }
         if (failure instanceof CommitFailedException || failure instanceof RebalanceInProgressException) {
-            return HttpError.coded(CONFLICT, "The member is not in its group at the moment; read, then commit again");
+            return HttpError.coded(
+                    MEMBER_UNAVAILABLE, "The member is not in its group at the moment; read, then commit again");
         }
         if (isBadRequest(failure)) {
             return HttpError.coded(BAD_REQUEST_FROM_BROKER, message);
