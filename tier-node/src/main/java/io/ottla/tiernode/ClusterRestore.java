@@ -7,15 +7,18 @@ import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
+import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -23,8 +26,15 @@ import org.apache.kafka.common.TopicPartition;
  * Brings back a lost cluster's topics, and then its saved state. A second run does what the first has left undone.
  *
  * @param allOffsets whether applications whose state is lost get their offsets too
+ * @param acceptsLoss whether to go on without what the store once had
  */
-record ClusterRestore(TierContext context, String from, Optional<String> topic, boolean takeOver, boolean allOffsets)
+record ClusterRestore(
+        TierContext context,
+        String from,
+        Optional<String> topic,
+        boolean takeOver,
+        boolean allOffsets,
+        boolean acceptsLoss)
         implements Job.Work {
 
     /** Tells which clusters have a folder in the store. */
@@ -56,15 +66,44 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
             return;
         }
         Keys lost = new Keys(from);
+        // The state is read first, so that a cluster that still runs has stored all that the state names.
+        SavedStates states = new SavedStates(store, lost);
+        Optional<StateIndex> index =
+                states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note));
+        List<StatePart.Tiered> saved = new ArrayList<>();
+        if (index.isPresent()) {
+            states.visit(index.get(), StateIndex.Kind.UNTIERED_TOPICS, part -> saved.addAll(part.tieredTopics()));
+        }
+        Shortfall shortfall = new Shortfall(
+                saved.stream().collect(Collectors.toMap(one -> lost.topic(one.id()), StatePart.Tiered::ends)),
+                acceptsLoss);
         Map<TopicPartition, Long> ends = new HashMap<>();
         Set<String> folders = new HashSet<>();
-        Set<String> owned = takenOver(job, ends, folders);
+        Set<String> owned = takenOver(job, store, ends, folders);
         List<FoundTopic> found = restorer.topics(
                 context.lostFolders(restorer, from).stream()
                         .filter(one -> !folders.contains(one))
                         .toList(),
                 name -> !owned.contains(name) && topic.map(name::equals).orElse(true));
-        if (found.isEmpty() && owned.isEmpty()) {
+        Set<String> present = new HashSet<>(owned);
+        found.forEach(one -> present.add(one.name()));
+        for (StatePart.Tiered one : saved) {
+            if (!present.contains(one.name())
+                    && topic.map(one.name()::equals).orElse(true)
+                    && !Purge.isMarked(store, lost.topic(one.id()))) {
+                shortfall.tell(
+                        job,
+                        "topic",
+                        one.name(),
+                        "it was tiered, and the store has no manifest of it in " + lost.topic(one.id()));
+            }
+        }
+        if (takeOver) {
+            TopicTakeOver.signOfLife(context, index)
+                    .ifPresent(sign -> job.note(
+                            "cluster", from, sign + ". If it does, --take-over deletes objects that it still reads"));
+        }
+        if (present.isEmpty()) {
             job.fail(
                     "cluster",
                     from,
@@ -72,7 +111,7 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
             return;
         }
         for (FoundTopic one : found) {
-            if (topics.restore(one, takeOver)) {
+            if (topics.restore(one, takeOver, shortfall)) {
                 folders.add(one.folder());
                 one.partitions()
                         .forEach(partition -> ends.put(
@@ -80,9 +119,6 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
                                 partition.pointer().next()));
             }
         }
-        SavedStates states = new SavedStates(store, lost);
-        Optional<StateIndex> index =
-                states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note));
         job.note(
                 "state",
                 "",
@@ -102,12 +138,23 @@ record ClusterRestore(TierContext context, String from, Optional<String> topic, 
      * The names of the topics that an earlier run has taken over. The metadata gives their ends and folders, because this cluster deletes
      * the manifests that it has replaced.
      */
-    private Set<String> takenOver(Job job, Map<TopicPartition, Long> ends, Set<String> folders) {
+    private Set<String> takenOver(Job job, ObjectStore store, Map<TopicPartition, Long> ends, Set<String> folders)
+            throws IOException {
         Set<String> names = new HashSet<>();
         for (TopicImage one : context.tieredTopics(topic)) {
             List<String> adopted = context.image().tiers().topic(one.id()).adopted();
             if (adopted.stream().anyMatch(folder -> folder.startsWith(from + "/"))) {
                 job.skip("topic", one.name(), "it is restored already");
+                for (String folder : adopted) {
+                    if (new Purge(store).holdsAnotherManifest(folder)) {
+                        job.fail(
+                                "topic",
+                                one.name(),
+                                "its folder " + folder
+                                        + " has got manifests since, whose records it lacks. Restore them in another"
+                                        + " cluster before you delete this topic, because that deletes the objects that it owns");
+                    }
+                }
                 names.add(one.name());
                 folders.addAll(adopted);
                 TierContext.partitions(one)

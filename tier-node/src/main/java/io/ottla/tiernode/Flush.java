@@ -2,9 +2,11 @@ package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.time.Uptime;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -54,12 +56,34 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
         }
         for (TopicImage one : topics) {
             if (TierContext.partitions(one).stream()
-                    .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE))) {
+                            .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE))
+                    && isWhole(job, store, keys, one)) {
                 job.did("topic", one.name(), "the store has all records from before this command");
             }
         }
+        MetadataImage image = context.image();
+        long untiered = image.topics().all().stream()
+                .filter(one -> StateSaver.isLostWithTheCluster(image, one))
+                .count();
+        if (topic.isEmpty() && untiered > 0) {
+            job.note("topics", "", "the store has nothing of " + Job.count(untiered, "untiered topic"));
+        }
         StateSaver.save(context, store, keys);
         job.did("state", "", "offsets, schemas, quotas and ACLs are saved");
+    }
+
+    /** A pointer says what was put. Only a listing shows what is there. */
+    private boolean isWhole(Job job, ObjectStore store, Keys keys, TopicImage one) throws IOException {
+        boolean whole = true;
+        for (TopicIdPartition id : TierContext.partitions(one)) {
+            for (String fault : PartitionCheck.run(store, keys, id, () -> context.pointer(id), false)
+                    .faults()) {
+                job.fail("partition", id.topicPartition().toString(), fault);
+                whole = false;
+            }
+            job.sawPartition();
+        }
+        return whole;
     }
 
     private boolean copies(Job job, TopicImage one) {

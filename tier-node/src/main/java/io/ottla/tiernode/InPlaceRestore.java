@@ -22,7 +22,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
 /** Adopts what the store has of this cluster and its journal has forgotten (safety rule T13): newer manifests, and whole topics. */
-record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<String> topic) implements Job.Work {
+record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<String> topic, boolean acceptsLoss)
+        implements Job.Work {
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
@@ -57,7 +58,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                 restorer.unknownFolders(keys, () -> context.image().tiers()),
                 name -> topic.map(name::equals).orElse(true));
         for (FoundTopic one : forgotten) {
-            topics.restore(one, true);
+            topics.restore(one, true, Shortfall.withoutState(acceptsLoss));
         }
         if (job.hasChanges()) {
             SavedStates states = new SavedStates(store, keys);

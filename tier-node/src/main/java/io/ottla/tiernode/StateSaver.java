@@ -5,6 +5,7 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Uptime;
@@ -12,9 +13,11 @@ import io.ottla.registry.store.RegistrySettings;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -28,7 +31,7 @@ import org.apache.kafka.common.internals.Topic;
  * Thread-safe.
  */
 final class StateSaver implements WarningSource {
-    private static final String INTERVAL = "ottla.tier.state.interval.ms";
+    static final String INTERVAL = "ottla.tier.state.interval.ms";
 
     /** Before a broker's first attempt, and after one that has failed. */
     private static final long SOON_MS = 30_000;
@@ -109,12 +112,23 @@ final class StateSaver implements WarningSource {
         }
         MetadataImage image = context.image();
         for (TopicImage topic : image.topics().all()) {
-            if (!image.tiers().topic(topic.id()).enabled()
-                    && !Topic.isInternal(topic.name())
-                    && !topic.name().equals(RegistrySettings.TOPIC)) {
+            TieredTopic tiered = image.tiers().topic(topic.id());
+            if (tiered.enabled()) {
+                List<Long> ends = topic.partitions().stream()
+                        .map(one -> tiered.pointer(one.partition()).end())
+                        .toList();
+                writer.add(new StatePart.Tiered(topic.name(), topic.id(), ends));
+            } else if (isLostWithTheCluster(image, topic)) {
                 writer.addUntiered(topic.name());
             }
         }
+    }
+
+    /** Whether the store has neither a topic's records nor what they stand for. */
+    static boolean isLostWithTheCluster(MetadataImage image, TopicImage topic) {
+        return !image.tiers().topic(topic.id()).enabled()
+                && !Topic.isInternal(topic.name())
+                && !topic.name().equals(RegistrySettings.TOPIC);
     }
 
     private synchronized void ended(long schemasEnd, Optional<String> reason) {

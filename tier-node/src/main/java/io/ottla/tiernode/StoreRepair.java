@@ -82,9 +82,10 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         if (plan instanceof RepairPlan.Whole || context.pointer(id).version() != pointer.version()) {
             return !(plan instanceof RepairPlan.Whole) && again(job, name);
         }
+        Optional<Long> localStart = localStart(id);
         if (plan instanceof RepairPlan.Rebuild rebuild
                 && !rebuild.chain().gaps().isEmpty()) {
-            adviseOnGaps(job, id, pointer, rebuild.chain());
+            adviseOnGaps(job, id, pointer, rebuild.chain(), localStart);
         }
         Optional<RepairPlan.Rebuild> agreed = agreed(job, name, plan);
         if (agreed.isPresent()) {
@@ -95,7 +96,9 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                             "partition",
                             name,
                             new TierChange.Repair(
-                                    id.topicId(), id.partition(), write(topics, agreed.get(), facts, adopted)))) {
+                                    id.topicId(),
+                                    id.partition(),
+                                    write(topics, agreed.get(), facts, adopted, localStart.orElse(0L))))) {
                 tell(job, name, agreed.get());
             }
         }
@@ -107,7 +110,8 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         return true;
     }
 
-    private void adviseOnGaps(Job job, TopicIdPartition id, TierPointer pointer, Chain chain) {
+    private void adviseOnGaps(
+            Job job, TopicIdPartition id, TierPointer pointer, Chain chain, Optional<Long> localStart) {
         String name = id.topicPartition().toString();
         if (pointer.history() > 0
                 && wish.folder().isEmpty()
@@ -118,15 +122,21 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                     "if the topic was restored, its older records are in the old cluster's folder: name that with --folder");
         }
         long gapsEnd = chain.gaps().get(chain.gaps().size() - 1).next();
-        statuses.collect(Optional.of(id.topic())).join().partitions().stream()
+        localStart
+                .filter(start -> start < gapsEnd)
+                .ifPresent(
+                        start -> job.note(
+                                "partition",
+                                name,
+                                "the leader's disk still has the offsets from " + start
+                                        + " on. They are not copied again, and can be read until the local retention removes them"));
+    }
+
+    private Optional<Long> localStart(TopicIdPartition id) {
+        return statuses.collect(Optional.of(id.topic())).join().partitions().stream()
                 .filter(row -> row.partition() == id.partition())
                 .flatMap(row -> Stream.ofNullable(row.localStart()))
-                .filter(localStart -> localStart < gapsEnd)
-                .forEach(localStart -> job.note(
-                        "partition",
-                        name,
-                        "the leader's disk still has the offsets from " + localStart
-                                + " on; read them before you give them up"));
+                .findAny();
     }
 
     private void repairLost(TopicRestore topics, String from) throws IOException {
@@ -202,7 +212,7 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
             Optional<RepairPlan.Rebuild> agreed = agreed(job, name, plan);
             if (agreed.isPresent()) {
                 if (job.executes) {
-                    write(topics, agreed.get(), facts, adopted);
+                    write(topics, agreed.get(), facts, adopted, Long.MAX_VALUE);
                 }
                 tell(job, name, agreed.get());
             }
@@ -234,14 +244,15 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         return Optional.empty();
     }
 
-    private TierPointer write(TopicRestore topics, RepairPlan.Rebuild plan, TopicFacts facts, List<String> adopted)
+    private TierPointer write(
+            TopicRestore topics, RepairPlan.Rebuild plan, TopicFacts facts, List<String> adopted, long localStart)
             throws IOException {
         return new RepairedManifest(
                         topics.store(),
                         plan,
                         new SecureRandom()::nextLong,
                         context.broker().clock().millis())
-                .write(facts, adopted);
+                .write(facts, adopted, localStart);
     }
 
     private static void tell(Job job, String partition, RepairPlan.Rebuild plan) {
@@ -249,7 +260,7 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         job.did(
                 "partition",
                 partition,
-                "a new manifest of " + Job.count(chain.entries().size(), "segment") + " has the offsets from "
+                "a new manifest of " + Job.count(chain.entries().size(), "segment") + " covers the offsets from "
                         + chain.start() + " to " + (chain.end() - 1)
                         + (chain.gaps().isEmpty() ? "" : ", and gives up " + words(chain.gaps())));
         if (!plan.leftOut().isEmpty()) {

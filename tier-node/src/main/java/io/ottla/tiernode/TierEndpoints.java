@@ -134,9 +134,14 @@ final class TierEndpoints {
             throw HttpError.of(400, "A restore needs either from or in_place");
         }
         Job.Work work = inPlace
-                ? new InPlaceRestore(context, statuses, topic)
+                ? new InPlaceRestore(context, statuses, topic, flag(call, "accept_loss"))
                 : from.<Job.Work>map(id -> new ClusterRestore(
-                                context, id, topic, flag(call, "take_over"), flag(call, "all_offsets")))
+                                context,
+                                id,
+                                topic,
+                                flag(call, "take_over"),
+                                flag(call, "all_offsets"),
+                                flag(call, "accept_loss")))
                         .orElse(ClusterRestore::listClusters);
         // The pointers of a topic with a thousand partitions are too large for a message between nodes.
         return begin(
@@ -152,7 +157,7 @@ final class TierEndpoints {
                 call,
                 flag(call, "execute"),
                 context.broker().nodeId(),
-                new TopicTakeOver(context, from, call.query("topic")));
+                new TopicTakeOver(context, from, call.query("topic"), flag(call, "stopped")));
     }
 
     private CompletionStage<HttpResponse> repair(Call call) {

@@ -8,13 +8,16 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Creates topics from what the store has of them. Blocks. */
@@ -34,7 +37,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
     }
 
     /** Whether the cluster has the topic's records afterwards, or would have them. */
-    boolean restore(FoundTopic topic, boolean takeOver) throws IOException {
+    boolean restore(FoundTopic topic, boolean takeOver, Shortfall shortfall) throws IOException {
         Optional<TopicImage> existing = context.image().topics().topic(topic.name());
         if (existing.isPresent()) {
             return acceptExisting(topic, existing.get(), takeOver);
@@ -42,6 +45,10 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         if (!topic.incomplete().isEmpty()) {
             topic.incomplete().forEach(one -> notes(topic.name(), one));
             job.fail("topic", topic.name(), "it is not created, because it would lack records that the store has");
+            return false;
+        }
+        if (!shortfall.allows(job, topic)) {
+            job.fail("topic", topic.name(), "it is not created, because the store is not whole");
             return false;
         }
         if (job.executes && takeOver) {
@@ -66,6 +73,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 topic.name(),
                 "it was last copied at " + Instant.ofEpochMilli(topic.newest().writtenMs())
                         + "; what the store lacked then, or came later, is lost");
+        warnOfExpiry(topic);
         if (replicas < wanted) {
             job.note(
                     "topic",
@@ -74,6 +82,21 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         }
         topic.partitions().forEach(one -> notes(topic.name(), one));
         return true;
+    }
+
+    private void warnOfExpiry(FoundTopic topic) {
+        long retentionMs = Long.parseLong(topic.newest()
+                .topic()
+                .settings()
+                .getOrDefault("retention.ms", "-1")
+                .strip());
+        if (retentionMs >= 0
+                && context.broker().clock().millis() - topic.newest().writtenMs() > retentionMs) {
+            job.note(
+                    "topic",
+                    topic.name(),
+                    "its retention.ms has passed since then, so its records expire at once. Without a take-over their objects stay");
+        }
     }
 
     void notes(String topic, FoundPartition found) {
@@ -86,7 +109,8 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
             job.fail(
                     "partition",
                     name,
-                    "reading the damaged offsets fails until their objects are back in the store, or 'ottla tier repair' has given them up");
+                    "reading the damaged offsets fails until their objects are back in the store, or 'ottla tier repair' has given them up."
+                            + " If they are the newest, the partition serves nobody until then");
         }
     }
 
@@ -98,6 +122,16 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
             return false;
         }
         job.skip("topic", topic.name(), "it is restored already");
+        Keys own = new Keys(context.node().clusterId());
+        for (FoundPartition one : topic.partitions()) {
+            TopicIdPartition id = new TopicIdPartition(existing.id(), one.partition(), topic.name());
+            if (one.state() == FoundPartition.State.DAMAGED
+                    && !PartitionCheck.run(store, own, id, () -> context.pointer(id), false)
+                            .faults()
+                            .isEmpty()) {
+                notes(topic.name(), one);
+            }
+        }
         if (takeOver && !owned) {
             TopicTakeOver.take(this, topic, existing);
         }

@@ -8,6 +8,8 @@ import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Inheritance;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
@@ -15,11 +17,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes restored topics own the lost cluster's objects, so that they go as they expire. It takes none that was not restored (safety rule R12). */
-record TopicTakeOver(TierContext context, String from, Optional<String> topic) implements Job.Work {
+/**
+ * Makes restored topics own the lost cluster's objects, so that they go as they expire. It takes none that was not restored (safety rule R12).
+ *
+ * @param stopped whether the operator vouches that the lost cluster does not run
+ */
+record TopicTakeOver(TierContext context, String from, Optional<String> topic, boolean stopped) implements Job.Work {
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
+        Optional<String> sign = signOfLife(
+                context,
+                new SavedStates(store, new Keys(from))
+                        .newestExcept(
+                                context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note)));
+        if (sign.isPresent() && !stopped) {
+            job.fail(
+                    "cluster",
+                    from,
+                    sign.get() + ". Try again later, or add --stopped if you know that it never runs again");
+            if (job.executes) {
+                return;
+            }
+        }
         TopicRestore topics = new TopicRestore(context, job, store);
         Restorer restorer = topics.restorer(false);
         Set<String> owned = context.image().tiers().topics().values().stream()
@@ -52,6 +72,14 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic) i
                                 + " stays; delete that when nothing needs it");
             }
         }
+    }
+
+    /** A cluster that runs saves its state at an interval. This cluster's setting stands for the other's. */
+    static Optional<String> signOfLife(TierContext context, Optional<StateIndex> newest) {
+        long intervalMs = context.broker().settings().get().getLong(StateSaver.INTERVAL);
+        return newest.map(index -> Math.max(0, context.broker().clock().millis() - index.savedMs()))
+                .filter(ageMs -> ageMs / 2 < intervalMs)
+                .map(ageMs -> "it saved its state " + ageMs / 1_000 + " s ago, so it may still run");
     }
 
     static void take(TopicRestore topics, FoundTopic found, TopicImage existing) throws IOException {

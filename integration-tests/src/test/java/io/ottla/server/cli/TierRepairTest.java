@@ -140,12 +140,63 @@ class TierRepairTest {
             events.write(500, 600);
             operator.tier(1, 0, "flush");
 
+            assertThat(operator.tier(1, 1, "take-over --execute" + from)).contains("so it may still run", "--stopped");
+            from += " --stopped";
             assertThat(operator.tier(1, 0, "take-over" + from)).contains("planned topic events: it owns the folder");
             assertThat(files(topic, "")).containsAll(objects);
             operator.tier(1, 0, "take-over --execute" + from);
             await().atMost(PATIENCE).until(() -> files(topic, ".log").size() == 3);
             assertThat(operator.tier(1, 0, "take-over --execute" + from)).contains("it owns its objects already");
             assertThat(events.readFrom(200)).isEqualTo(numbers(200, 600));
+        }
+    }
+
+    @Test
+    void neitherFlushNorRepairNorRestoreHidesWhatTheStoreHasLost() throws Exception {
+        Path topic;
+        Path earlier = folder.resolve("earlier");
+        Path other;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic events = TieredTopic.create(
+                    cluster, admin, "events", List.of(1), "local.retention.bytes=-2", "file.delete.delay.ms=3600000");
+            other = TieredTopic.create(cluster, admin, "other", List.of(1))
+                    .write(0, 10)
+                    .folderIn(store());
+            topic = events.folderIn(store());
+            for (int from = 0; from < 200; from += 100) {
+                events.write(from, from + 100);
+                operator.tier(1, 0, "flush");
+            }
+            delete(files(topic, ".log").subList(0, 1));
+            assertThat(operator.tier(1, 1, "flush"))
+                    .contains("offsets 0 to 99 lack the object")
+                    .doesNotContain("topic events: the store has all");
+
+            operator.tier(1, 0, "repair --accept-loss --execute");
+            List<Path> before = files(topic, "");
+            events.write(200, 300);
+            operator.tier(1, 0, "flush");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 300));
+            cluster.stopBroker(1);
+            delete(files(topic, "").stream()
+                    .filter(file -> !before.contains(file))
+                    .toList());
+        }
+        Files.move(other, earlier);
+        String restore = "restore --execute --from " + topic.getParent().getFileName();
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            assertThat(operator.tier(1, 1, restore))
+                    .contains(
+                            "failed topic other: it was tiered",
+                            "failed partition events-0: the store lacks the offsets 200 to 299");
+            assertThat(admin.listTopics().names().get()).doesNotContain("events");
+
+            operator.tier(1, 0, restore + " --accept-loss");
+            assertThat(new TieredTopic(cluster, admin, "events").readFrom(100)).isEqualTo(numbers(100, 200));
         }
     }
 
@@ -168,7 +219,8 @@ class TierRepairTest {
             original.write(400, 410);
             new Operator(old).tier(1, 0, "flush");
 
-            assertThat(operator.tier(1, 1, "take-over" + from)).contains("from offset 400 on that were not restored");
+            assertThat(operator.tier(1, 1, "take-over --stopped" + from))
+                    .contains("from offset 400 on that were not restored");
             assertThat(files(store(), "taken-over")).isEmpty();
         }
     }

@@ -110,10 +110,15 @@ class TierRestoreTest {
             Files.move(hidden, piece);
             assertThat(admin.listTopics().names().get()).doesNotContain("events");
 
-            // The copy brings a partition only after the restore, which has made it empty.
             Files.move(topic.resolve("0"), hidden);
-            assertThat(operator.tier(1, 0, restore)).contains("events-0: the store has nothing of it");
+            assertThat(operator.tier(1, 1, restore))
+                    .contains("failed partition events-0: the store has nothing of it", "--accept-loss");
+            assertThat(admin.listTopics().names().get()).doesNotContain("events");
+
+            // The copy brings a partition only after the restore, which has made it empty.
+            operator.tier(1, 0, restore + " --accept-loss");
             Files.move(hidden, topic.resolve("0"));
+            assertThat(operator.tier(1, 1, restore)).contains("has got manifests since, whose records it lacks");
             List<Path> late = files(topic.resolve("0"), "");
             TieredTopic events = new TieredTopic(cluster, admin, "events");
             events.set("file.delete.delay.ms=1");
@@ -130,7 +135,7 @@ class TierRestoreTest {
                             && files(topic.resolve("1"), "").isEmpty());
 
             assertThat(files(topic.resolve("0"), "")).isEqualTo(late);
-            assertThat(operator.tier(1, 0, restore)).contains("restored topic events");
+            assertThat(operator.tier(1, 0, restore + " --accept-loss")).contains("restored topic events");
             assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_000));
         }
     }
@@ -177,6 +182,11 @@ class TierRestoreTest {
             Operator operator = new Operator(cluster);
             assertThat(operator.tier(1, 0, restore + " --topic events")).contains("no saved state");
             assertThat(register(cluster, "other", "bytes")).isGreaterThan(unsaved);
+            HttpRequest lostSchema = HttpRequest.newBuilder(URI.create(cluster.httpUrl() + "/schemas/ids/" + saved))
+                    .build();
+            assertThat(HTTP.send(lostSchema, HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("40403");
         }
         Files.move(folder.resolve("saved"), states);
         try (OttlaCluster cluster = nodes().start()) {

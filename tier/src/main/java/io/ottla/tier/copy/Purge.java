@@ -75,8 +75,8 @@ public final class Purge {
         }
     }
 
-    /** A manifest that was not taken over can still be restored, unless its folder is marked. */
-    private boolean holdsAnotherManifest(String folder) throws IOException {
+    /** Whether a folder that was taken over has a later manifest. That can still be restored, unless the folder is marked. */
+    public boolean holdsAnotherManifest(String folder) throws IOException {
         Optional<TakeOver> taken = Indexes.uncached(store).takeOver(folder);
         LongAdder others = new LongAdder();
         if (taken.isPresent()) {

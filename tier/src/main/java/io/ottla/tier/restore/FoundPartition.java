@@ -56,7 +56,9 @@ public record FoundPartition(
             return damaged.get().found(partition, survey, notes);
         }
         boolean nothing = survey.highestVersion() == 0;
-        notes.add(nothing ? "the store has nothing of it, so it begins empty at offset 0" : survey.withoutManifest());
+        if (!nothing) {
+            notes.add(survey.withoutManifest());
+        }
         return new FoundPartition(
                 partition,
                 TierPointer.NONE,

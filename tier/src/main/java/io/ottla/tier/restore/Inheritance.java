@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * What it means for a restored partition to own the objects of the partition that it was restored from (safety rule R12).
  *
  * @param expiredBytes of the records below its log start, which a take-over deletes
- * @param unrestored the first offset above that start whose stored record it does not have
+ * @param unrestored the first offset above that start whose record it does not have, and the store has intact
  */
 public record Inheritance(long expiredBytes, OptionalLong unrestored) {
     /** Compares the two manifests. */
@@ -25,13 +25,15 @@ public record Inheritance(long expiredBytes, OptionalLong unrestored) {
             indexes.catalog(own.manifest().get())
                     .visit(span -> span.firstOffset() < old.end(), entry -> stems.add(entry.stem()));
         }
+        Inventory inventory = new Inventory(store);
         AtomicLong expired = new AtomicLong();
         AtomicLong unrestored = new AtomicLong(-1);
         if (old.manifest().isPresent()) {
             indexes.catalog(old.manifest().get()).visit(span -> true, entry -> {
                 if (entry.nextOffset() <= own.start()) {
                     expired.addAndGet(entry.bytes());
-                } else if (!stems.contains(entry.stem())) {
+                } else if (!stems.contains(entry.stem())
+                        && inventory.fault(entry).isEmpty()) {
                     unrestored.set(entry.firstOffset());
                 }
                 return unrestored.get() < 0;

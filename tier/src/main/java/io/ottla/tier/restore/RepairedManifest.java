@@ -30,19 +30,23 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Puts the objects of a repair, the manifest last. It deletes nothing. A gap at the start raises the log start. Any other becomes an entry
- * with one batch without records, as compaction leaves them, so that no offset is given again.
+ * Puts the objects of a repair, the manifest last. It deletes nothing. A gap becomes an entry with one batch without records, as
+ * compaction leaves them, so that no offset is given again. A gap at the start raises the log start instead, if no disk has its records.
  *
  * @param random draws stamps
  */
 public record RepairedManifest(ObjectStore store, RepairPlan.Rebuild plan, LongSupplier random, long nowMs) {
-    /** Returns the pointer that commits the manifest. */
-    public TierPointer write(TopicFacts topic, List<String> adopted) throws IOException {
+    /**
+     * Returns the pointer that commits the manifest.
+     *
+     * @param localStart a disk may have the records from here on, which a higher log start would delete (safety rule R12)
+     */
+    public TierPointer write(TopicFacts topic, List<String> adopted, long localStart) throws IOException {
         Chain chain = plan.chain();
         List<Entry> entries = new ArrayList<>(chain.entries());
         long start = chain.start();
         for (Chain.Gap gap : chain.gaps()) {
-            if (gap.first() == chain.start()) {
+            if (gap.first() == chain.start() && gap.next() <= localStart) {
                 start = gap.next();
             } else {
                 entries.add(filler(gap));
@@ -78,11 +82,11 @@ public record RepairedManifest(ObjectStore store, RepairPlan.Rebuild plan, LongS
                         List.of(new Summary.Chunk(0, range)),
                         List.of(),
                         Utils.toArray(new ProducerStates(1).snapshot())));
-        // It expires with the entry before it.
+        // It expires with the entry before it, or else with the one after it.
         long newestMs = plan.chain().entries().stream()
-                .filter(entry -> entry.nextOffset() == gap.first())
+                .filter(entry -> entry.nextOffset() == gap.first() || entry.firstOffset() == gap.next())
                 .mapToLong(Entry::newestMs)
-                .findAny()
+                .findFirst()
                 .orElse(nowMs);
         return new Entry(gap.first(), gap.next(), batch.length, -1, newestMs, stem, 1, TierCodec.checksum(summary));
     }

@@ -2,16 +2,26 @@ package io.ottla.tier.saved;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/** One object of a saved state. It has entries of one kind. */
+/** One object of a saved state. It has entries of one kind. Tiered topics are of the untiered ones' kind, so that 0.2.0 passes over them. */
 public record StatePart(
         List<Group> groups,
         List<SchemaRecord> schemas,
         List<Quota> quotas,
         List<Acl> acls,
-        List<String> untieredTopics) {
+        List<String> untieredTopics,
+        List<Tiered> tieredTopics) {
+
+    /** A part that 0.2.0 wrote has no tiered topics. */
+    public StatePart {
+        tieredTopics = Objects.requireNonNullElse(tieredTopics, List.of());
+    }
+
+    /** A tiered topic, and where each of its partitions ends in the store. */
+    public record Tiered(String name, Uuid id, List<Long> ends) {}
 
     /** Offsets of a group. Those of a share group are its start offsets. */
     public record Group(String name, boolean share, List<Offset> offsets) {}

@@ -26,7 +26,12 @@ public final class StateWriter {
 
     private static StatePart empty() {
         return new StatePart(
-                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
     }
 
     /** Adds a group. */
@@ -53,6 +58,13 @@ public final class StateWriter {
     /** Adds an ACL. */
     public void add(StatePart.Acl acl) throws IOException {
         roomFor(StateIndex.Kind.ACLS, acl.toString().length()).acls().add(acl);
+    }
+
+    /** Adds a tiered topic. */
+    public void add(StatePart.Tiered topic) throws IOException {
+        roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.toString().length())
+                .tieredTopics()
+                .add(topic);
     }
 
     /** Adds the name of a topic whose records are not in the store. */

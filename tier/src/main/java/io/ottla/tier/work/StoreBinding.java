@@ -96,7 +96,8 @@ public final class StoreBinding {
         return new StoreException(
                 StoreException.Kind.REFUSED,
                 "ottla.tier.url does not lead to this cluster's store: the object " + keys.store(storeId)
-                        + " is missing. Check the bucket, the prefix or the mount; all nodes need the same store");
+                        + " is missing. Check the bucket, the prefix or the mount; all nodes need the same store."
+                        + " If it is the right store and an expiry rule has taken that object, put any file there under its name");
     }
 
     /** Puts the object that lets the store become the cluster's. */

@@ -83,6 +83,10 @@ public final class TierCommand extends CommandGroup {
                             names = "--all-offsets",
                             description = "Also restore the offsets of Streams applications whose changelogs are lost.")
                     boolean allOffsets,
+            @Option(
+                            names = "--accept-loss",
+                            description = "Go on without partitions and topics that the store once had.")
+                    boolean acceptLoss,
             @Option(names = "--execute", description = EXECUTE) boolean execute) {
         if (inPlace && (from != null || takeOver || allOffsets)) {
             throw new UsageError("--in-place goes with neither --from nor --take-over, nor with --all-offsets");
@@ -93,7 +97,7 @@ public final class TierCommand extends CommandGroup {
                     "name the lost cluster with --from CLUSTER_ID; '" + Launcher.name() + " tier restore' lists them");
         }
         String path = "/tier/restores?in_place=" + inPlace + "&take_over=" + takeOver + "&all_offsets=" + allOffsets
-                + "&execute=" + execute;
+                + "&accept_loss=" + acceptLoss + "&execute=" + execute;
         int exitCode = follow(common, path + TierApi.parameter("from", from), "The store has nothing to restore.");
         return ended(exitCode, execute || lists, "restore");
     }
@@ -107,8 +111,10 @@ public final class TierCommand extends CommandGroup {
                             paramLabel = "CLUSTER_ID",
                             description = "The lost cluster, which must be gone for good.")
                     String from,
+            @Option(names = "--stopped", description = "Go on although that cluster has saved its state lately.")
+                    boolean stopped,
             @Option(names = "--execute", description = EXECUTE) boolean execute) {
-        String path = "/tier/take-overs?execute=" + execute + TierApi.parameter("from", from);
+        String path = "/tier/take-overs?execute=" + execute + "&stopped=" + stopped + TierApi.parameter("from", from);
         return ended(follow(common, path, "The store has nothing to take over."), execute, "take over");
     }
 
