@@ -11,14 +11,12 @@ import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -70,13 +68,8 @@ record ClusterRestore(
         SavedStates states = new SavedStates(store, lost);
         Optional<StateIndex> index =
                 states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note));
-        List<StatePart.Tiered> saved = new ArrayList<>();
-        if (index.isPresent()) {
-            states.visit(index.get(), StateIndex.Kind.UNTIERED_TOPICS, part -> saved.addAll(part.tieredTopics()));
-        }
-        Shortfall shortfall = new Shortfall(
-                saved.stream().collect(Collectors.toMap(one -> lost.topic(one.id()), StatePart.Tiered::ends)),
-                acceptsLoss);
+        Map<String, StatePart.Tiered> saved = states.tieredTopics(index);
+        Shortfall shortfall = new Shortfall(saved, acceptsLoss);
         Map<TopicPartition, Long> ends = new HashMap<>();
         Set<String> folders = new HashSet<>();
         Set<String> owned = takenOver(job, store, ends, folders);
@@ -87,7 +80,7 @@ record ClusterRestore(
                 name -> !owned.contains(name) && topic.map(name::equals).orElse(true));
         Set<String> present = new HashSet<>(owned);
         found.forEach(one -> present.add(one.name()));
-        for (StatePart.Tiered one : saved) {
+        for (StatePart.Tiered one : saved.values()) {
             if (!present.contains(one.name())
                     && topic.map(one.name()::equals).orElse(true)
                     && !Purge.isMarked(store, lost.topic(one.id()))) {

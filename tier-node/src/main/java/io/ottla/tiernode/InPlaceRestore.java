@@ -1,11 +1,13 @@
 package io.ottla.tiernode;
 
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -102,6 +105,9 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
             topics.notes(id.topic(), found);
             return true;
         }
+        if (!acceptsLoss && wouldExpire(topics.job(), id, found)) {
+            return true;
+        }
         TierChange change = new TierChange.Adopt(
                 id.topicId(), id.partition(), here.version(), found.pointer(), found.highestEpoch());
         if (!topics.job().executes || topics.ask("partition", name, change)) {
@@ -115,6 +121,34 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
         }
         topics.notes(id.topic(), found);
         return true;
+    }
+
+    /** Whether the metadata has a shorter retention than the manifest, which would delete what is adopted. The job is told so. */
+    private boolean wouldExpire(Job job, TopicIdPartition id, FoundPartition found) {
+        MetadataImage image = context.image();
+        Map<String, String> here = TopicFacts.of(
+                        image,
+                        image.topics().topic(id.topicId()).orElseThrow(),
+                        context.broker().settings().get())
+                .settings();
+        Map<String, String> stored = found.manifest().orElseThrow().topic().settings();
+        String longer = Stream.of("retention.ms", "retention.bytes")
+                .filter(name -> stored.containsKey(name) && limit(stored, name) > limit(here, name))
+                .map(name -> " --config " + name + "=" + stored.get(name))
+                .collect(Collectors.joining());
+        if (!longer.isEmpty()) {
+            job.fail(
+                    "partition",
+                    id.topicPartition().toString(),
+                    "its retention was longer in the store than it is here. Run 'ottla topic alter " + id.topic()
+                            + longer + "' first, or add --accept-loss to let its records expire");
+        }
+        return !longer.isEmpty();
+    }
+
+    private static long limit(Map<String, String> settings, String name) {
+        long value = Long.parseLong(settings.getOrDefault(name, "-1").strip());
+        return value < 0 ? Long.MAX_VALUE : value;
     }
 
     /** Safety rule R12. */

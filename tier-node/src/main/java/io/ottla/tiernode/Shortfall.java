@@ -2,6 +2,7 @@ package io.ottla.tiernode;
 
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.saved.StatePart;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,10 +10,10 @@ import java.util.Optional;
 /**
  * Tells where a store has less than its cluster had put there, as an unfinished copy has (safety rule T14).
  *
- * @param savedEnds by a topic's folder, where its partitions ended in the store when the state was saved
+ * @param saved the tiered topics of the saved state, by their folders
  * @param accepted whether the operator gives up what is missing
  */
-record Shortfall(Map<String, List<Long>> savedEnds, boolean accepted) {
+record Shortfall(Map<String, StatePart.Tiered> saved, boolean accepted) {
     static final String REMEDY = ". Complete the copy of the store, or add --accept-loss to go on without";
 
     /** For work that has no saved state to compare with. */
@@ -22,7 +23,9 @@ record Shortfall(Map<String, List<Long>> savedEnds, boolean accepted) {
 
     /** Whether the topic may be created. The job gets what it would lack. */
     boolean allows(Job job, FoundTopic topic) {
-        List<Long> ends = savedEnds.getOrDefault(topic.folder(), List.of());
+        List<Long> ends = Optional.ofNullable(saved.get(topic.folder()))
+                .map(StatePart.Tiered::ends)
+                .orElse(List.of());
         boolean whole = true;
         for (int number = 0; number < Math.max(ends.size(), topic.partitions().size()); number++) {
             Optional<String> lack = lack(topic, number, number < ends.size() ? ends.get(number) : 0);

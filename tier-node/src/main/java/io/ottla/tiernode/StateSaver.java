@@ -5,6 +5,7 @@ import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
@@ -114,10 +115,15 @@ final class StateSaver implements WarningSource {
         for (TopicImage topic : image.topics().all()) {
             TieredTopic tiered = image.tiers().topic(topic.id());
             if (tiered.enabled()) {
-                List<Long> ends = topic.partitions().stream()
-                        .map(one -> tiered.pointer(one.partition()).end())
+                List<TierPointer> pointers = topic.partitions().stream()
+                        .map(one -> tiered.pointer(one.partition()))
                         .toList();
-                writer.add(new StatePart.Tiered(topic.name(), topic.id(), ends));
+                writer.add(new StatePart.Tiered(
+                        topic.name(),
+                        topic.id(),
+                        pointers.stream().map(TierPointer::start).toList(),
+                        pointers.stream().map(TierPointer::end).toList(),
+                        tiered.adopted()));
             } else if (isLostWithTheCluster(image, topic)) {
                 writer.addUntiered(topic.name());
             }

@@ -12,6 +12,8 @@ import io.ottla.tier.restore.PartitionRepair;
 import io.ottla.tier.restore.RepairPlan;
 import io.ottla.tier.restore.RepairedManifest;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -151,6 +153,9 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                         folder,
                         "no manifest is left to tell its topic; name it with --folder " + folder + " --topic NAME"));
         List<String> folders = context.lostFolders(restorer, from);
+        SavedStates states = new SavedStates(topics.store(), new Keys(from));
+        Map<String, StatePart.Tiered> saved = states.tieredTopics(
+                states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note)));
         if (wish.folder().isPresent() && folders.contains(wish.folder().get())) {
             String folder = wish.folder().get();
             Optional<FoundTopic> named = new Restorer(topics.store())
@@ -159,7 +164,8 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                     topics,
                     folder,
                     named.isPresent() ? named.get().newest().topic() : guessed(topics, folder),
-                    named.map(one -> one.newest().adopted()).orElse(List.of()));
+                    named.map(one -> one.newest().adopted()).orElse(List.of()),
+                    Optional.ofNullable(saved.get(folder)));
             return;
         }
         List<FoundTopic> found = wish.folder().isPresent()
@@ -174,7 +180,8 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                     topics,
                     topic.folder(),
                     topic.newest().topic(),
-                    topic.newest().adopted());
+                    topic.newest().adopted(),
+                    Optional.ofNullable(saved.get(topic.folder())));
         }
     }
 
@@ -200,12 +207,22 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
                 Map.of("remote.storage.enable", "true", "retention.ms", "-1", "retention.bytes", "-1"));
     }
 
-    private void repairLost(TopicRestore topics, String folder, TopicFacts facts, List<String> adopted)
+    private void repairLost(
+            TopicRestore topics, String folder, TopicFacts facts, List<String> named, Optional<StatePart.Tiered> saved)
             throws IOException {
         Job job = topics.job();
+        List<String> adopted = Stream.concat(named.stream(), saved.stream().flatMap(one -> one.adopted().stream()))
+                .distinct()
+                .toList();
         boolean whole = true;
         for (int number : IntStream.range(0, facts.partitions()).toArray()) {
-            RepairPlan plan = planner(topics.store(), folder + "/" + number).ofLost(wish.lastRound());
+            RepairPlan plan = planner(topics.store(), folder + "/" + number)
+                    .ofLost(
+                            wish.lastRound(),
+                            adopted.stream().map(other -> other + "/" + number).toList(),
+                            saved.flatMap(one ->
+                                            one.starts().stream().skip(number).findFirst())
+                                    .orElse(Long.MAX_VALUE));
             job.sawPartition();
             whole &= plan instanceof RepairPlan.Whole;
             String name = facts.name() + "-" + number;

@@ -201,6 +201,41 @@ class TierRepairTest {
     }
 
     @Test
+    void aRepairAfterASecondLossFindsTheFirstClustersRecords() throws Exception {
+        Path first;
+        Path second;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            first = events(cluster, admin).folderIn(store());
+        }
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            operator.tier(
+                    1,
+                    0,
+                    "restore --execute --take-over --from " + first.getParent().getFileName());
+            second = new TieredTopic(cluster, admin, "events").write(400, 500).folderIn(store());
+            operator.tier(1, 0, "flush");
+        }
+        delete(files(second.resolve("0/m"), ""));
+        String from = " --execute --from " + second.getParent().getFileName();
+        String repair = "repair --last-round --topic events --folder " + store().relativize(second) + from;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            Path oldest = files(first, ".log").get(0);
+            Path hidden = Files.move(oldest, folder.resolve("hidden"));
+            assertThat(operator.tier(1, 1, repair)).contains("--accept-loss to give up the offsets 0 to 99");
+            Files.move(hidden, oldest);
+
+            operator.tier(1, 0, repair);
+            operator.tier(1, 0, "restore" + from);
+            assertThat(new TieredTopic(cluster, admin, "events").readFrom(0)).isEqualTo(numbers(0, 500));
+        }
+    }
+
+    @Test
     void aClusterThatStillRunsIsNotTakenOver() throws Exception {
         try (OttlaCluster old = nodes().start();
                 Admin oldAdmin = admin(old);

@@ -360,6 +360,39 @@ class TierRestoreTest {
     }
 
     @Test
+    void aBackupsShorterRetentionDeletesNothingOfAStoreThatIsAhead() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic audit = TieredTopic.create(cluster, admin, "audit", List.of(1))
+                    .write(0, 1_000)
+                    .flushToStore();
+            Path data = logsOf(admin).getParent();
+            cluster.stopBroker(1);
+            copy(data, folder.resolve("backup"));
+            cluster.startBroker(1);
+            audit.write(1_000, 1_100).flushToStore().write(1_100, 1_200).flushToStore();
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("lost"));
+            copy(folder.resolve("backup"), data);
+            cluster.startBroker(1);
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () -> assertThat(operator.tier(1, 0, "status")).contains("ahead:"));
+
+            // This stands for a backup's retention, which must not have been in force before the backup.
+            audit.set("retention.ms=1");
+            assertThat(operator.tier(1, 1, "restore --in-place --execute"))
+                    .contains("ottla topic alter audit --config retention.ms=-1");
+            operator.tier(1, 0, "restore --in-place --accept-loss");
+            audit.set("retention.ms=-1");
+            operator.tier(1, 0, "restore --in-place --execute");
+
+            assertThat(audit.readFrom(0)).isEqualTo(numbers(0, 1_200));
+        }
+    }
+
+    @Test
     void aCopyOfTheClusterDeletesNothingOfTheOriginal() throws Exception {
         try (OttlaCluster cluster = nodes().start();
                 Admin admin = admin(cluster)) {

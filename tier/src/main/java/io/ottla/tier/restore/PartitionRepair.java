@@ -92,8 +92,10 @@ public final class PartitionRepair {
      * For a partition of a lost cluster. A round was committed if a later one has begun, or if its manifest is there, however damaged.
      *
      * @param takesLastRound whether the operator vouches for the last round
+     * @param others the partition's folders in the clusters that it has taken over
+     * @param savedStart its log start in the saved state, or {@link Long#MAX_VALUE}. Offsets from there on are not given up unseen
      */
-    public RepairPlan ofLost(boolean takesLastRound) throws IOException {
+    public RepairPlan ofLost(boolean takesLastRound, Collection<String> others, long savedStart) throws IOException {
         Survey survey = remains.survey(folder);
         Optional<Stamp> newest = survey.manifests().stream().findFirst().flatMap(equals -> Stamp.of(equals.get(0)));
         long version =
@@ -116,7 +118,9 @@ public final class PartitionRepair {
                                 .isEmpty())) {
             return new RepairPlan.Whole();
         }
-        List<Upload> found = uploads(Set.of(folder), listed);
+        Set<String> folders = new LinkedHashSet<>(List.of(folder));
+        folders.addAll(others);
+        List<Upload> found = uploads(folders, listed);
         List<Upload> last =
                 found.stream().filter(one -> one.stamp().version() > version).toList();
         found.removeAll(last);
@@ -124,7 +128,7 @@ public final class PartitionRepair {
             return new RepairPlan.Refused("it has only one round, and nothing shows that its leader finished that;"
                     + " --last-round takes it all the same");
         }
-        long start = manifest.map(Manifest::start).orElse(firstOffset(found));
+        long start = manifest.map(Manifest::start).orElse(Math.min(savedStart, firstOffset(found)));
         long end = last.isEmpty() ? Math.max(listedEnd, nextOffset(found)) : firstOffset(last);
         Chain chain = Chain.of(found, start, end);
         int epoch = found.stream()
@@ -153,7 +157,14 @@ public final class PartitionRepair {
     private List<Upload> uploads(Set<String> folders, List<Upload> listed) throws IOException {
         List<Upload> all = new ArrayList<>();
         for (String one : folders) {
-            all.addAll(remains.uploadsIn(one));
+            long newest = one.equals(folder)
+                    ? Long.MAX_VALUE
+                    : indexes.takeOver(one.substring(0, one.lastIndexOf('/')))
+                            .map(taken -> taken.version(one))
+                            .orElse(Long.MAX_VALUE);
+            remains.uploadsIn(one).stream()
+                    .filter(upload -> upload.stamp().version() <= newest)
+                    .forEach(all::add);
         }
         NavigableMap<Long, Long> known = new TreeMap<>();
         listed.forEach(one -> known.put(one.entry().firstOffset(), one.entry().nextOffset()));

@@ -136,6 +136,18 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return Optional.empty();
     }
 
+    /** The tiered topics of a state, by their folders. A state that 0.2.0 saved names none. */
+    public Map<String, StatePart.Tiered> tieredTopics(Optional<StateIndex> index) throws IOException {
+        Map<String, StatePart.Tiered> topics = new TreeMap<>();
+        if (index.isPresent()) {
+            visit(
+                    index.get(),
+                    StateIndex.Kind.UNTIERED_TOPICS,
+                    part -> part.tieredTopics().forEach(one -> topics.put(keys.topic(one.id()), one)));
+        }
+        return topics;
+    }
+
     /** Reads the parts of one kind, in their order. */
     public void visit(StateIndex index, StateIndex.Kind kind, Visitor visitor) throws IOException {
         for (StateIndex.Part part : index.parts()) {

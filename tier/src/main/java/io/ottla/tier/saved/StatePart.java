@@ -20,8 +20,8 @@ public record StatePart(
         tieredTopics = Objects.requireNonNullElse(tieredTopics, List.of());
     }
 
-    /** A tiered topic, and where each of its partitions ends in the store. */
-    public record Tiered(String name, Uuid id, List<Long> ends) {}
+    /** A tiered topic, where each of its partitions starts and ends in the store, and the folders that it has taken over. */
+    public record Tiered(String name, Uuid id, List<Long> starts, List<Long> ends, List<String> adopted) {}
 
     /** Offsets of a group. Those of a share group are its start offsets. */
     public record Group(String name, boolean share, List<Offset> offsets) {}

@@ -109,7 +109,9 @@ final class LedPartition {
         }
         Optional<String> objection =
                 listed.flatMap(found -> found.history().objection(now.pointer(), now.localStart()));
-        now.log().ifPresent(log -> wantStart(start(now, log, listed.isPresent() && objection.isEmpty())));
+        if (trustsRetention(objection)) {
+            now.log().ifPresent(log -> wantStart(start(now, log, listed.isPresent() && objection.isEmpty())));
+        }
         advance(now.pointer());
         List<LocalSegment> awaiting = now.log()
                 .map(log -> log.local()
@@ -143,6 +145,16 @@ final class LedPartition {
                 .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()));
         status = Lags.of(status, now, awaiting, blockage, host.wallMs())
                 .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));
+    }
+
+    /**
+     * Metadata from a backup may have a shorter retention than the store's records were kept by (safety rule R12). So retention waits
+     * for the first listing. It does not wait for a store that fails, because it may have to free the disk.
+     */
+    private boolean trustsRetention(Optional<String> objection) {
+        return listed.isPresent()
+                ? objection.map(StoreHistory::isOfLostManifest).orElse(true)
+                : failure.isPresent() || shared.keeper().trouble().isPresent();
     }
 
     /** Where the log is to start. Records in a gap are given up only once the store is known not to have them. */

@@ -62,7 +62,7 @@ final class Repairs {
     private RepairPlan plan(Bucket bucket, TierPointer pointer, List<Entry> committed) throws IOException {
         PartitionRepair repair = new PartitionRepair(bucket, store.folder(journal.topicId()), false, 0);
         return world.breaks(BrokenRule.A_REPAIR_TAKES_THE_LAST_ROUND)
-                ? repair.ofLost(true)
+                ? repair.ofLost(true, List.of(), Long.MAX_VALUE)
                 : repair.ofCommitted(
                         pointer,
                         journal.partition().leaderEpoch(),

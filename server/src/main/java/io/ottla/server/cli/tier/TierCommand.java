@@ -85,7 +85,8 @@ public final class TierCommand extends CommandGroup {
                     boolean allOffsets,
             @Option(
                             names = "--accept-loss",
-                            description = "Go on without partitions and topics that the store once had.")
+                            description =
+                                    "Go on although records that the store once had are missing, or would expire.")
                     boolean acceptLoss,
             @Option(names = "--execute", description = EXECUTE) boolean execute) {
         if (inPlace && (from != null || takeOver || allOffsets)) {
