@@ -50,8 +50,12 @@ final class RoundExecutor extends AbstractExecutorService {
 
     @Override
     public void execute(Runnable task) {
-        tasks.add(task);
-        if (shutDown && tasks.remove(task)) {
+        boolean isLate = shutDown;
+        if (!isLate) {
+            tasks.add(task);
+        }
+        // A shutdown may come between the look and the adding, and end the last worker.
+        if (isLate || (shutDown && tasks.remove(task))) {
             throw new RejectedExecutionException("the log directory's dispatcher is shut down");
         }
         WakeUps.soon(wakeIfNeeded);
