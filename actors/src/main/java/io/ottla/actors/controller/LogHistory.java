@@ -52,6 +52,11 @@ public record LogHistory(List<EpochStart> epochs, long endOffset, long highWater
         return own != NO_EPOCH && committed != NO_EPOCH && own != committed;
     }
 
+    /** Whether this log has the record before an offset, in this epoch as far as the history tells. */
+    public boolean reaches(long offset, int epoch) {
+        return endOffset >= offset && (epochAt(offset - 1) == epoch || epochAt(offset - 1) == NO_EPOCH);
+    }
+
     private int epochAt(long offset) {
         int epoch = NO_EPOCH;
         for (EpochStart start : epochs) {

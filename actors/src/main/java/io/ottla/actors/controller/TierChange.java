@@ -19,7 +19,8 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierChange.Adopt.class, name = "adopt"),
     @JsonSubTypes.Type(value = TierChange.ReportOutage.class, name = "outage"),
     @JsonSubTypes.Type(value = TierChange.TakeOver.class, name = "take-over"),
-    @JsonSubTypes.Type(value = TierChange.Repair.class, name = "repair")
+    @JsonSubTypes.Type(value = TierChange.Repair.class, name = "repair"),
+    @JsonSubTypes.Type(value = TierChange.GiveWay.class, name = "give-way")
 })
 public sealed interface TierChange {
     /** Commits a leader's round, on top of the version before it (safety rule T1). */
@@ -59,4 +60,7 @@ public sealed interface TierChange {
 
     /** Commits a manifest that was made anew from the objects, on top of the version before it. From level 4. */
     record Repair(Uuid topicId, int partition, TierPointer repaired) implements TierChange {}
+
+    /** Says that a leader has not served in this epoch, because it needs the store for that and cannot use it. From level 4. */
+    record GiveWay(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,20 +34,32 @@ class TieredReplicasTest {
     @TempDir
     static Path store;
 
+    /** Broker 2 reaches the store through a link in this folder. */
+    @TempDir
+    static Path mounts;
+
     private static OttlaCluster cluster;
     private static Admin admin;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
+        mount(store);
         cluster = TieredTopic.nodesWithStore(store)
                 .brokers(3)
+                .set(2, "ottla.tier.url", "file://" + mounts.resolve("store"))
                 .set("transaction.state.log.num.partitions", "1")
                 .start();
         admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()));
     }
 
+    private static void mount(Path folder) throws IOException {
+        Path link = Files.createSymbolicLink(mounts.resolve("next"), folder);
+        Files.move(link, mounts.resolve("store"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
     @AfterEach
-    void startAll() {
+    void startAll() throws IOException {
+        mount(store);
         cluster.startAll();
     }
 
@@ -140,6 +154,26 @@ class TieredReplicasTest {
         awaitInSync(topic, 1, 2);
         assign(topic, 1);
         assertThat(topic.flushToStore().readFrom(0)).isEqualTo(numbers(0, 1_600));
+    }
+
+    @Test
+    void anUncleanLeaderThatCannotRebuildGivesWayBeforeARecordIsLost() throws Exception {
+        TieredTopic topic =
+                TieredTopic.create(cluster, admin, "stranded", List.of(2, 1)).write(0, 100);
+        cluster.stopBroker(2);
+        topic.write(100, 2_500).awaitTrimmedTo(1_500);
+        mount(Files.createDirectory(mounts.resolve("empty")));
+        topic.set("unclean.leader.election.enable=true");
+        cluster.stopBroker(1);
+        cluster.startBroker(2);
+        awaitInSync(topic, 2);
+
+        cluster.startBroker(1);
+
+        awaitInSync(topic, 1);
+        assertThat(topic.write(2_500, 2_600).readFrom(0)).isEqualTo(numbers(0, 2_600));
+        mount(store);
+        awaitInSync(topic, 1, 2);
     }
 
     /** Broker 1 leads and has every record on its disk. The others have only the tail. */

@@ -6,6 +6,7 @@ import static io.ottla.integration.tier.TieredTopic.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.integration.metrics.ShownWarnings;
 import io.ottla.integration.tier.TieredTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
@@ -94,6 +95,22 @@ class TierRepairTest {
                             .flatMap(List::stream)
                             .toList());
             assertThat(operator.tier(1, 0, "check --records")).contains("ok topic events");
+        }
+    }
+
+    @Test
+    void aSweepNoticesRecordsThatAnExpiryRuleHasTaken() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            TieredTopic events = events(cluster, admin);
+            cluster.stopBroker(1);
+            delete(files(store(), ".log").subList(1, 2));
+            cluster.startBroker(1);
+
+            ShownWarnings warnings = new ShownWarnings(cluster, 1);
+            warnings.awaitRaised("tiered_storage", "events-0", "offsets 100 to 199 lack the object");
+            events.write(400, 500).flushToStore().deleteBefore(200);
+            warnings.awaitNone();
         }
     }
 

@@ -50,9 +50,7 @@ final class Named {
                 }
             } catch (StoreException failure) {
                 // No cluster can read through a manifest that is gone or damaged.
-                if (failure.kind() != StoreException.Kind.MISSING && failure.kind() != StoreException.Kind.DAMAGED) {
-                    throw failure;
-                }
+                failure.rethrowUnlessOfObject();
             }
         }
         return named;

@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Stamp;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Inventory;
 import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
@@ -38,8 +39,12 @@ public final class Sweep {
      *
      * @param objection why it has deleted nothing (safety rule T13)
      * @param complete false if it has left objects to the next sweep
+     * @param hole the first that it has found
      */
-    public record Result(Optional<String> objection, long bytes, boolean complete) {}
+    public record Result(Optional<String> objection, long bytes, boolean complete, Optional<Hole> hole) {}
+
+    /** Records below {@code nextOffset} that the manifest lists and the store has lost. */
+    public record Hole(String text, long nextOffset) {}
 
     /** A sweep of this partition folder. Rounds may go on meanwhile, so it asks for the pointer at each step. */
     public Sweep(
@@ -100,7 +105,7 @@ public final class Sweep {
         TierPointer pointer = committed.get();
         Optional<String> objection = history.objection(pointer, localStart);
         if (objection.isPresent()) {
-            return new Result(objection, 0, true);
+            return new Result(objection, 0, true, Optional.empty());
         }
         Named named = Named.by(indexes, pointer, history);
         named.rivals()
@@ -116,7 +121,21 @@ public final class Sweep {
         return new Result(
                 Optional.empty(),
                 unnamed.stream().mapToLong(StoredObject::bytes).sum(),
-                unnamed.size() < MAX_KEYS);
+                unnamed.size() < MAX_KEYS,
+                firstHole(pointer));
+    }
+
+    /** Nobody may read a lost object for months, and by then no versioned bucket has it. */
+    private Optional<Hole> firstHole(TierPointer pointer) throws IOException {
+        List<Hole> holes = new ArrayList<>();
+        if (pointer.manifest().isPresent()) {
+            Inventory inventory = new Inventory(store);
+            indexes.catalog(pointer.manifest().get()).visit(span -> span.nextOffset() > pointer.start(), entry -> {
+                inventory.fault(entry).ifPresent(text -> holes.add(new Hole(text, entry.nextOffset())));
+                return holes.isEmpty();
+            });
+        }
+        return holes.stream().findFirst();
     }
 
     /** The objects that count no more. */

@@ -53,9 +53,7 @@ final class Uploads {
             store.get(key, length - 1, 1, OutputStream.nullOutputStream());
             return true;
         } catch (StoreException failure) {
-            if (failure.kind() != StoreException.Kind.MISSING && failure.kind() != StoreException.Kind.DAMAGED) {
-                throw failure;
-            }
+            failure.rethrowUnlessOfObject();
             return false;
         }
     }

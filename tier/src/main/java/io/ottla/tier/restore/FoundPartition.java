@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Inventory;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ public record FoundPartition(
                 Catalog catalog = indexes.catalog(key);
                 choices.add(new Choice(catalog.manifest(), catalog.pointer(), inventory.faults(catalog)));
             } catch (StoreException failure) {
-                Inventory.rethrowUnlessOfObject(failure);
+                failure.rethrowUnlessOfObject();
                 notes.add("a manifest cannot be read: " + failure.getMessage());
             }
         }

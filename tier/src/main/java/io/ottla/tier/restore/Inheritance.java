@@ -3,6 +3,7 @@ package io.ottla.tier.restore;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Inventory;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.HashSet;

@@ -9,6 +9,7 @@ import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Chunks;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Inventory;
 import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
@@ -54,7 +55,7 @@ public record PartitionCheck(
                 }
                 unnamed = sweep.unnamed();
             } catch (StoreException failure) {
-                Inventory.rethrowUnlessOfObject(failure);
+                failure.rethrowUnlessOfObject();
                 faults.add(String.valueOf(failure.getMessage()));
             }
             if (faults.isEmpty() || attempt == ATTEMPTS || committed.get().version() == pointer.version()) {

@@ -9,6 +9,7 @@ import io.ottla.tier.format.Stamp;
 import io.ottla.tier.format.Summary;
 import io.ottla.tier.format.TierCodec;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Inventory;
 import io.ottla.tier.store.StoreException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +44,7 @@ final class Remains {
         try {
             return Optional.of(read.run());
         } catch (StoreException failure) {
-            Inventory.rethrowUnlessOfObject(failure);
+            failure.rethrowUnlessOfObject();
             return Optional.empty();
         }
     }

@@ -59,4 +59,11 @@ public final class StoreException extends IOException {
     public Kind kind() {
         return kind;
     }
+
+    /** Throws this unless it is about one object. A failure of the whole store says nothing of an object. */
+    public void rethrowUnlessOfObject() throws StoreException {
+        if (kind() != Kind.MISSING && kind() != Kind.DAMAGED) {
+            throw this;
+        }
+    }
 }

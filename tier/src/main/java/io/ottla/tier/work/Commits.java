@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes a node's changes to the controller, one request at a time. A change is sent until it is answered, so that its outcome is
- * known (safety rule T1). Bounded by the partitions that the node leads: each has at most two changes here.
+ * known (safety rule T1). Bounded by the partitions that the node leads: each has at most three changes here.
  */
 final class Commits {
     /** A change is answered within this time while there is a controller. */

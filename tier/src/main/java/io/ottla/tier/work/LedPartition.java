@@ -1,7 +1,9 @@
 package io.ottla.tier.work;
 
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
@@ -30,6 +32,7 @@ final class LedPartition {
     private static final int MAX_ABANDONED = 1_000;
     private static final long RECHECK_MS = 30_000;
     private static final long STALL_MS = 5 * 60_000;
+    private static final long GIVE_WAY_EVERY_MS = 10_000;
     private static final long IDLE = -1;
 
     private final Shared shared;
@@ -55,6 +58,7 @@ final class LedPartition {
     private long commitSinceMs = IDLE;
     private long pauseMs;
     private long retryAtMs;
+    private long giveWayAtMs;
     private int roundSegments = MAX_ROUND_SEGMENTS;
 
     /** Sealed segments up to here hold nothing that the store lacks, although their offsets may reach above its end. */
@@ -72,6 +76,7 @@ final class LedPartition {
         this.leaderEpoch = leaderEpoch;
         this.history = history;
         this.lookAgain = lookAgain;
+        this.giveWayAtMs = host.uptimeMs() + GIVE_WAY_EVERY_MS;
         this.folder = shared.binding().keys().partition(id);
         this.sweeps = new PartitionSweeps(shared, janitor, id, () -> ended);
         this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, 0, Optional.empty(), Optional.empty());
@@ -99,6 +104,17 @@ final class LedPartition {
     /** The replica wants this log start. */
     void wantStart(long start) {
         wantedStart = Math.max(wantedStart, start);
+    }
+
+    /** The replica cannot lead before a rebuild, and the node cannot use the store. Another replica may, now or later (safety rule T16). */
+    void giveWay() {
+        if (host.uptimeMs() >= giveWayAtMs && Feature.OTTLA_VERSION.level(host.image()) >= TiersImage.REPAIR_LEVEL) {
+            giveWayAtMs = Long.MAX_VALUE;
+            shared.commits()
+                    .send(
+                            new TierChange.GiveWay(id.topicId(), id.partition(), leaderEpoch),
+                            accepted -> giveWayAtMs = host.uptimeMs() + GIVE_WAY_EVERY_MS);
+        }
     }
 
     /** Begins what is due. */
@@ -142,7 +158,8 @@ final class LedPartition {
                 .or(sweeps::objection)
                 .map(text -> continued(
                         StoreHistory.isOfLostManifest(text) ? Blockage.Reason.DAMAGED : Blockage.Reason.AHEAD, text))
-                .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()));
+                .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()))
+                .or(() -> sweeps.loss(now.pointer()).map(text -> continued(Blockage.Reason.DAMAGED, text)));
         status = Lags.of(status, now, awaiting, blockage, host.wallMs())
                 .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));
     }

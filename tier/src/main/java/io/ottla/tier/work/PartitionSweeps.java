@@ -21,6 +21,7 @@ import org.apache.kafka.common.TopicIdPartition;
 final class PartitionSweeps {
     private static final long UNPLANNED = -1;
     private static final long RECHECK_MS = 30_000;
+    private static final long RECHECK_HOLE_MS = 600_000;
 
     private final Shared shared;
     private final Janitor janitor;
@@ -31,6 +32,7 @@ final class PartitionSweeps {
     private int adoptedFolders;
     private boolean running;
     private Optional<String> objection = Optional.empty();
+    private Optional<Sweep.Hole> hole = Optional.empty();
 
     PartitionSweeps(Shared shared, Janitor janitor, TopicIdPartition id, BooleanSupplier ended) {
         this.shared = shared;
@@ -43,6 +45,12 @@ final class PartitionSweeps {
     /** Why the last sweep deleted nothing (safety rule T13). */
     Optional<String> objection() {
         return objection;
+    }
+
+    /** What the last sweep has missed in the store, unless the log start has passed it. */
+    Optional<String> loss(TierPointer pointer) {
+        return hole.filter(one -> one.nextOffset() > pointer.start())
+                .map(one -> one.text() + "; put it back, or run 'ottla tier repair'");
     }
 
     /** The first sweep comes soon, because an earlier leader or process may have left objects. */
@@ -107,6 +115,8 @@ final class PartitionSweeps {
         running = false;
         janitor.swept(result.bytes());
         objection = result.objection();
+        hole = result.hole();
+        hole.ifPresent(any -> planIn(RECHECK_HOLE_MS));
         if (objection.isPresent()) {
             planIn(RECHECK_MS);
         } else if (restoring || !result.complete()) {

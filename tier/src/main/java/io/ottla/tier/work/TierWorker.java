@@ -224,6 +224,10 @@ public final class TierWorker {
         PartitionImage partition = topic.partitions().get(id.partition());
         TierPointer pointer = image.tiers().topic(id.topicId()).pointer(id.partition());
         lead(id, watched, partition, pointer).ifPresent(led -> {
+            if (!image.tiers().serves(host.nodeId())
+                    && replica.filter(one -> awaitsRebuild(one.view())).isPresent()) {
+                led.giveWay();
+            }
             Optional<Situation.Log> log = replica.map(WorkerHost.Replica::view)
                     .filter(view -> leadsWith(view, partition, pointer))
                     .flatMap(view -> local.map(segments -> new Situation.Log(view.log(), segments)));
@@ -264,6 +268,10 @@ public final class TierWorker {
             }
         }
         return Optional.ofNullable(led);
+    }
+
+    private static boolean awaitsRebuild(PartitionView view) {
+        return !view.leads() && !view.log().tiered().map(TieredView::agrees).orElse(true);
     }
 
     private static boolean leadsWith(PartitionView view, PartitionImage partition, TierPointer pointer) {

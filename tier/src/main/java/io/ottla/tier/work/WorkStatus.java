@@ -56,7 +56,8 @@ public record WorkStatus(
                     .ifPresent(one -> found.accept(Finding.of(
                             WarningKind.TIERED_STORAGE,
                             partition.id().topicPartition(),
-                            "cannot copy to the store: " + one.text(),
+                            (one.reason() == Blockage.Reason.DAMAGED ? "damaged: " : "cannot copy to the store: ")
+                                    + one.text(),
                             nowMs - one.sinceMs())));
         }
     }

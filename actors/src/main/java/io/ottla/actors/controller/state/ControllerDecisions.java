@@ -80,7 +80,7 @@ public final class ControllerDecisions {
         damages = new DamageDecisions(rules);
         topics = new TopicDecisions(defaults, random, loads);
         configs = new ConfigDecisions(rules, defaults.room());
-        tiers = new TierDecisions(topics);
+        tiers = new TierDecisions(topics, rules);
         brokers = new BrokerDecisions(rules);
         registrations = new RegistrationDecisions(brokers);
         isrs = new IsrDecisions(rules);

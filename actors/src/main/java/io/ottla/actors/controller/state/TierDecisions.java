@@ -2,6 +2,10 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.controller.state.partition.PartitionDraft;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.partition.PartitionSweep;
+import io.ottla.actors.controller.state.partition.TopicPlace;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -20,9 +24,11 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides what brokers ask for in tiered storage. */
 final class TierDecisions {
     private final TopicDecisions topics;
+    private final PartitionRules defaults;
 
-    TierDecisions(TopicDecisions topics) {
+    TierDecisions(TopicDecisions topics, PartitionRules defaults) {
         this.topics = topics;
+        this.defaults = defaults;
     }
 
     Decision<AlterTiers.Result> alter(MetadataImage image, AlterTiers request, TierChange change) {
@@ -72,6 +78,10 @@ final class TierDecisions {
             return changed(new TierEvent.FoldersAdopted(taken.topicId(), folders));
         } else if (change instanceof TierChange.Repair repair) {
             return repair(image, repair);
+        } else if (change instanceof TierChange.GiveWay stuck) {
+            requireLeader(image, broker, stuck.topicId(), stuck.partition(), stuck.leaderEpoch());
+            return new PartitionSweep(image, defaults)
+                    .at(List.of(new TopicPlace(stuck.topicId(), stuck.partition())), PartitionDraft::leaderNeedsStore);
         }
         boolean lasts = ((TierChange.ReportOutage) change).lasts();
         return tiers.cutOff().contains(broker) == lasts

@@ -39,7 +39,7 @@ class TierDecisionsTest {
         AlterTiers request =
                 new AlterTiers(broker, image.brokers().get(broker).epoch(), List.of(change), TestRefs.nobody());
         Decision<AlterTiers.Result> decision = new TierDecisions(
-                        new TopicDecisions(new ControllerDefaults(1, 1, 100), new Random(1)))
+                        new TopicDecisions(new ControllerDefaults(1, 1, 100), new Random(1)), PartitionRules.DEFAULT)
                 .alter(image, request, change);
         image = MetadataReplay.replay(image, decision.events());
         return decision.answer().error();
@@ -139,6 +139,25 @@ class TierDecisionsTest {
         ask(1, new TierChange.ReportOutage(false));
 
         assertThat(leaderAfter(upkeep, 646_000, 900_000)).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaderThatHasNotServedGivesWayOnlyToAReplicaWithTheStore() {
+        switchOn();
+        ask(1, round(0, 1, 10));
+        TierChange giveWay = new TierChange.GiveWay(topic, 0, 0);
+        MetadataImage before = image;
+
+        ask(1, giveWay);
+        ask(1, new TierChange.ReportOutage(true));
+        ask(2, new TierChange.ReportOutage(true));
+        ask(1, giveWay);
+        ask(2, new TierChange.ReportOutage(false));
+        assertThat(ask(2, giveWay)).isEqualTo(Errors.FENCED_LEADER_EPOCH);
+        assertThat(image.topics()).isEqualTo(before.topics());
+
+        ask(1, giveWay);
+        assertThat(Clusters.partition(image, "orders", 0).leader()).isEqualTo(2);
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.ottla.actors.controller.state.partition;
 
+import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
@@ -18,6 +20,7 @@ import java.util.function.Supplier;
  * @param lastKnownLeader who led before there was no leader
  * @param incomplete whose copy was lost or has only been begun, as far as they are not in sync again
  * @param logs what is known of the replicas' logs; asked only where no replica is complete
+ * @param needsMissingStore whether a replica with this log could serve only after a rebuild from a store that it cannot use
  */
 record LeaderElection(
         List<Integer> replicas,
@@ -26,7 +29,8 @@ record LeaderElection(
         int currentLeader,
         int lastKnownLeader,
         Set<Integer> incomplete,
-        Supplier<LogComparison> logs) {
+        Supplier<LogComparison> logs,
+        BiPredicate<Integer, LogHistory> needsMissingStore) {
 
     /** On what ground somebody leads. */
     enum Ground {
@@ -64,7 +68,7 @@ record LeaderElection(
         LogComparison known = logs.get();
         List<Integer> candidates = usable(active, known);
         return candidates.contains(lastKnownLeader) && known.awaited().isEmpty()
-                ? Optional.of(new Elected(known.mostComplete(lastKnownLeader, candidates), Ground.LAST_KNOWN))
+                ? Optional.of(new Elected(settle(lastKnownLeader, candidates, known), Ground.LAST_KNOWN))
                 : Optional.empty();
     }
 
@@ -83,7 +87,20 @@ record LeaderElection(
         return first(List.of(lastKnownLeader), candidates, active)
                 .or(() -> known.likeliest(best))
                 .or(() -> best.stream().findFirst())
-                .map(choice -> new Elected(known.mostComplete(choice, candidates), Ground.UNCLEAN));
+                .map(choice -> new Elected(settle(choice, candidates, known), Ground.UNCLEAN));
+    }
+
+    /** A log that must be rebuilt has nothing that counts and the store lacks. So no record is lost if another one leads (safety rule T16). */
+    private int settle(int firstChoice, List<Integer> candidates, LogComparison known) {
+        int chosen = known.mostComplete(firstChoice, candidates);
+        List<Integer> able = candidates.stream()
+                .filter(id -> Optional.ofNullable(known.logs().get(id))
+                        .filter(log -> needsMissingStore.test(id, log))
+                        .isEmpty())
+                .toList();
+        return able.contains(chosen) || able.isEmpty()
+                ? chosen
+                : known.mostComplete(known.likeliest(able).orElse(able.get(0)), able);
     }
 
     private List<Integer> usable(IntPredicate active, LogComparison known) {

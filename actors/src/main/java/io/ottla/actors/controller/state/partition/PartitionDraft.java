@@ -1,10 +1,12 @@
 package io.ottla.actors.controller.state.partition;
 
+import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.state.partition.LeaderElection.Elected;
 import io.ottla.actors.controller.state.partition.LeaderElection.Ground;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -232,6 +234,18 @@ public final class PartitionDraft {
         return able.isEmpty() ? this : ledByOneOf(able);
     }
 
+    /**
+     * The leader cannot begin to serve without the store, and so no follower can get in sync. If another replica can use the store,
+     * the logs are compared again (safety rule T16).
+     */
+    public PartitionDraft leaderNeedsStore() {
+        TiersImage tiers = brokers.image().tiers();
+        if (tiers.serves(leader) || replicas.stream().noneMatch(id -> mayLead(id) && tiers.serves(id))) {
+            return this;
+        }
+        return isr.size() == 1 && before.elr().isEmpty() ? forget(leader) : ledWithStore();
+    }
+
     /** Stalled replicas leave the ISR, if it has one that is well (safety rule M11). */
     public PartitionDraft withoutStalled() {
         StallBook stalls = rules.stalls();
@@ -298,7 +312,14 @@ public final class PartitionDraft {
     private void elect() {
         boolean leaderCanStay = isr.contains(leader);
         Optional<Elected> elected = new LeaderElection(
-                        replicas, isr, elr(), leader, candidateOfOld(), incomplete(), this::logs)
+                        replicas,
+                        isr,
+                        elr(),
+                        leader,
+                        candidateOfOld(),
+                        incomplete(),
+                        this::logs,
+                        this::needsMissingStore)
                 .elect(this::mayLead, preferred, unclean && !leaderCanStay);
         if (elected.isPresent()) {
             Ground ground = elected.get().ground();
@@ -312,6 +333,12 @@ public final class PartitionDraft {
             leader = leaderCanStay ? leader : PartitionImage.NO_LEADER;
             isr = leaderCanStay ? List.of(leader) : List.of();
         }
+    }
+
+    private boolean needsMissingStore(int id, LogHistory log) {
+        TiersImage tiers = brokers.image().tiers();
+        TierPointer stored = tiers.topic(topicId).pointer(before.partition());
+        return stored.hasRecords() && !tiers.serves(id) && !log.reaches(stored.end(), stored.lastEpoch());
     }
 
     /** An operator's election does not wait for reports. */

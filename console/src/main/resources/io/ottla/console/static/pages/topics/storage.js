@@ -21,7 +21,7 @@ const PARTITIONS = [
 /** Says that a tiered topic does not copy, whichever tab is open. */
 export function blockedNotice(partitions) {
   const blocked = partitions.filter((row) => row.blocked && row.blocked !== 'open_transaction');
-  const title = `${blocked.length} of ${partitions.length} partitions cannot copy to the store.`;
+  const title = `${blocked.length} of ${partitions.length} partitions have trouble with the store.`;
   return blocked.length > 0 && notice('warning', title, `Partition ${blocked[0].partition}: ${why(blocked[0])}`);
 }
 

@@ -1,8 +1,7 @@
-package io.ottla.tier.restore;
+package io.ottla.tier.read;
 
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
-import io.ottla.tier.read.Catalog;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import java.io.IOException;
@@ -14,18 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tells which objects of a manifest exist, from one listing of each folder. For one partition, and one thread. */
-final class Inventory {
+public final class Inventory {
     private static final int MAX_FAULTS = 20;
 
     private final ObjectStore store;
     private final Map<String, Map<String, Long>> folders = new HashMap<>();
 
-    Inventory(ObjectStore store) {
+    /** Lists nothing until it is asked. */
+    public Inventory(ObjectStore store) {
         this.store = store;
     }
 
     /** The sizes of a partition folder's objects, by key. */
-    Map<String, Long> of(String folder) throws IOException {
+    public Map<String, Long> of(String folder) throws IOException {
         Map<String, Long> sizes = folders.get(folder);
         if (sizes == null) {
             Map<String, Long> listed = new HashMap<>();
@@ -37,7 +37,7 @@ final class Inventory {
     }
 
     /** The first entries that lack an object or have the wrong size, in words. */
-    List<String> faults(Catalog catalog) throws IOException {
+    public List<String> faults(Catalog catalog) throws IOException {
         List<String> faults = new ArrayList<>();
         catalog.visit(span -> true, entry -> {
             fault(entry).ifPresent(faults::add);
@@ -46,7 +46,8 @@ final class Inventory {
         return faults;
     }
 
-    Optional<String> fault(Entry entry) throws IOException {
+    /** What is wrong with an entry's objects, in words. */
+    public Optional<String> fault(Entry entry) throws IOException {
         String offsets = "offsets " + entry.firstOffset() + " to " + (entry.nextOffset() - 1);
         Map<String, Long> sizes = of(Keys.partitionOf(entry.stem()));
         long bytes = 0;
@@ -70,15 +71,8 @@ final class Inventory {
             store.get(key, 0, 1, OutputStream.nullOutputStream());
             return true;
         } catch (StoreException failure) {
-            rethrowUnlessOfObject(failure);
+            failure.rethrowUnlessOfObject();
             return false;
-        }
-    }
-
-    /** A failure of the whole store says nothing of an object. */
-    static void rethrowUnlessOfObject(StoreException failure) throws StoreException {
-        if (failure.kind() != StoreException.Kind.MISSING && failure.kind() != StoreException.Kind.DAMAGED) {
-            throw failure;
         }
     }
 }
