@@ -58,6 +58,11 @@ public final class S3Store implements ObjectStore {
         }
     }
 
+    /** Fails with REFUSED if the URL, or a setting of the bucket, is wrong. It reads no key. */
+    public static void check(URI url, BrokerSettings settings) throws StoreException {
+        S3Settings.read(url, settings);
+    }
+
     @Override
     public void put(String key, Content content) throws IOException {
         Failures failures = new Failures(where, "write", key);

@@ -16,6 +16,7 @@ import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.NodeSettings;
 import io.ottla.server.options.Roles;
 import io.ottla.server.parts.NodeParts;
+import io.ottla.server.parts.NodeTiers;
 import io.ottla.server.security.Exposure;
 import io.ottla.server.security.HttpAccess;
 import java.util.Map;
@@ -82,7 +83,11 @@ public final class Node implements AutoCloseable {
      */
     public static void check(NodeOptions options) {
         try {
-            checkSecurity(checkedSettings(options).broker());
+            BrokerSettings settings = checkedSettings(options).broker();
+            checkSecurity(settings);
+            NodeTiers.mistake(settings).ifPresent(mistake -> {
+                throw StartFailure.usage(mistake);
+            });
         } catch (RuntimeException failure) {
             throw startFailure(failure);
         }

@@ -12,6 +12,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Opens the store that a node's settings name. */
 public final class StoreUrl {
@@ -36,6 +37,19 @@ public final class StoreUrl {
     }
 
     static ObjectStore open(BrokerSettings settings, S3 s3) throws IOException {
+        URI url = parse(settings);
+        return url.getScheme().equals("s3") ? s3.open(url, settings) : new DirectoryStore(Path.of(url));
+    }
+
+    /** The URL of a node that is to use a store, with the scheme {@code file} or {@code s3}. Fails with REFUSED if it is wrong. */
+    public static Optional<URI> ifEnabled(BrokerSettings settings) throws StoreException {
+        return settings.getBoolean(TierSettings.SYSTEM_ENABLE)
+                        && !text(settings).isEmpty()
+                ? Optional.of(parse(settings))
+                : Optional.empty();
+    }
+
+    private static URI parse(BrokerSettings settings) throws StoreException {
         String text = text(settings);
         if (text.isEmpty()) {
             throw refused("this node has no " + TierSettings.URL + FORMS);
@@ -48,11 +62,11 @@ public final class StoreUrl {
         String scheme = parts[0].toLowerCase(Locale.ROOT);
         try {
             if (text.startsWith("/")) {
-                return new DirectoryStore(Path.of(text));
+                return Path.of(text).toUri();
             } else if (scheme.equals("file") && parts.length == 2) {
-                return new DirectoryStore(folder(parts[1]));
+                return folder(parts[1]).toUri();
             } else if (scheme.equals("s3") && parts.length == 2) {
-                return s3.open(new URI("s3:" + parts[1].replace(" ", "%20")), settings);
+                return new URI("s3:" + parts[1].replace(" ", "%20"));
             }
         } catch (URISyntaxException | IllegalArgumentException malformed) {
             throw refused(TierSettings.URL + " is malformed" + FORMS);

@@ -3,9 +3,11 @@ package io.ottla.server.parts;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.s3.S3Store;
+import io.ottla.tier.StoreUrl;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.Tiers;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,6 +29,19 @@ public final class NodeTiers implements AutoCloseable {
 
     private static ObjectStore openS3(URI url, BrokerSettings settings) throws IOException {
         return S3Store.open(url, settings);
+    }
+
+    /** Why these settings can lead to no store. A node starts with them, and warns. */
+    public static Optional<String> mistake(BrokerSettings settings) {
+        try {
+            Optional<URI> url = StoreUrl.ifEnabled(settings);
+            if (url.isPresent() && url.get().getScheme().equals("s3")) {
+                S3Store.check(url.get(), settings);
+            }
+            return Optional.empty();
+        } catch (StoreException wrong) {
+            return Optional.of(String.valueOf(wrong.getMessage()));
+        }
     }
 
     /** Begins the work, and waits a moment for the first check of the store. */

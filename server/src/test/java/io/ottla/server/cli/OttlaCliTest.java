@@ -120,6 +120,9 @@ class OttlaCliTest {
         "num.partitions=3, true, the settings are valid",
         "num.partition=3, false, num.partition",
         "ottla.balance.mode=false, false, ottla.balance.mode",
+        "ottla.tier.url=s3://records/prod, true, the settings are valid",
+        "ottla.tier.url=s4://records, false, ottla.tier.url",
+        "ottla.tier.url=s3://minio:9000/records, false, ottla.tier.s3.endpoint",
         "ottla.connect.heap=much, false, ottla.connect.heap",
         "ottla.cluster.certificates=/no/such/folder, false, /no/such/folder"
     })
@@ -134,6 +137,7 @@ class OttlaCliTest {
                 "--kafka=" + anyPort,
                 "--http=" + anyPort,
                 "--akka=" + anyPort,
+                "--set=remote.log.storage.system.enable=true",
                 "--set",
                 setting);
 
