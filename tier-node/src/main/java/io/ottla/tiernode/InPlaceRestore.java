@@ -24,7 +24,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 
-/** Adopts what the store has of this cluster and its journal has forgotten (safety rule T13): newer manifests, and whole topics. */
+/** Adopts what the store has of this cluster and its journal has forgotten (safety rule T13): newer manifests, whole topics, and schemas. */
 record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<String> topic, boolean acceptsLoss)
         implements Job.Work {
 
@@ -63,21 +63,27 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
         for (FoundTopic one : forgotten) {
             topics.restore(one, true, Shortfall.withoutState(acceptsLoss));
         }
-        if (job.hasChanges()) {
-            SavedStates states = new SavedStates(store, keys);
-            try (Admin admin = context.openAdmin()) {
-                new SavedSchemas(context, admin)
-                        .skipIds(job, states, states.newest(note -> job.note("state", "", note)), true);
-            }
-            if (!context.hasRepairLevel()) {
-                job.note(
-                        "cluster",
-                        "",
-                        "restart the brokers afterwards, one by one: until then one of version 0.2.0 may hand out producer ids a second time");
-            }
+        if (job.hasChanges() && !context.hasRepairLevel()) {
+            job.note(
+                    "cluster",
+                    "",
+                    "restart the brokers afterwards, one by one: until then one of version 0.2.0 may hand out producer ids a second time");
         }
+        restoreSchemas(job, new SavedStates(store, keys));
         if (topic.isPresent() && known.isEmpty() && forgotten.isEmpty()) {
             job.fail("topic", topic.get(), "it is not tiered, and the store has nothing of it");
+        }
+    }
+
+    private void restoreSchemas(Job job, SavedStates states) throws IOException {
+        try (Admin admin = context.openAdmin()) {
+            SavedSchemas registry = new SavedSchemas(context, admin);
+            boolean forgot = topic.isEmpty()
+                    && new LaterSchemas(registry, states, job)
+                            .restore(context.image().tiers().storeId().orElseThrow(), acceptsLoss);
+            if (forgot || job.hasChanges()) {
+                registry.skipIds(job, states, states.newest(note -> job.note("state", "", note)), true);
+            }
         }
     }
 

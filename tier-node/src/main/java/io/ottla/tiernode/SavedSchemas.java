@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.CompactedTopic;
 import io.ottla.clients.TopicState;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.registry.store.SchemaHistory;
 import io.ottla.registry.store.UsedIds;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
@@ -32,16 +33,37 @@ record SavedSchemas(TierContext context, Admin admin) {
     private static final String IDS = "schema ids";
     private static final int FETCH_WAIT_MS = 5;
 
-    void save(StateWriter writer) {
+    /** Returns what the registry has had up to this state. */
+    SchemaHistory save(StateWriter writer) {
+        return history(record -> {
+            try {
+                writer.add(record);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure.getMessage(), failure);
+            }
+        });
+    }
+
+    SchemaHistory history() {
+        return history(record -> {});
+    }
+
+    private SchemaHistory history(Consumer<StatePart.SchemaRecord> visitor) {
+        SchemaHistory history = new SchemaHistory();
         if (context.node().hasTopic(RegistrySettings.TOPIC)) {
-            read(record -> {
-                try {
-                    writer.add(record);
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure.getMessage(), failure);
-                }
-            });
+            read(visitor.andThen(into(history)));
         }
+        return history;
+    }
+
+    static SchemaHistory history(SavedStates states, StateIndex index) throws IOException {
+        SchemaHistory history = new SchemaHistory();
+        states.visit(index, StateIndex.Kind.SCHEMAS, part -> part.schemas().forEach(into(history)));
+        return history;
+    }
+
+    private static Consumer<StatePart.SchemaRecord> into(SchemaHistory history) {
+        return record -> history.add(record.key(), record.value().orElse(null));
     }
 
     private void read(Consumer<StatePart.SchemaRecord> visitor) {
@@ -117,19 +139,16 @@ record SavedSchemas(TierContext context, Admin admin) {
     }
 
     private boolean write(Job job, Set<Long> saved, SavedStates states, StateIndex index) throws IOException {
-        try (Producer<byte[], byte[]> producer = fencingProducer()) {
-            producer.initTransactions();
+        return inTransaction(send -> {
             if (isInUse(job, saved)) {
                 return false;
             }
-            producer.beginTransaction();
             states.visit(
                     index,
                     StateIndex.Kind.SCHEMAS,
-                    part -> withoutIds(part.schemas()).forEach(one -> send(producer, one)));
-            producer.commitTransaction();
+                    part -> withoutIds(part.schemas()).forEach(send));
             return true;
-        }
+        });
     }
 
     /** {@link #skipIds} writes the record of the highest ids, and an older one must not replace it. */
@@ -178,19 +197,32 @@ record SavedSchemas(TierContext context, Admin admin) {
         return record -> ids.add(record.key(), record.value().orElse(null));
     }
 
-    private void writeIds(UsedIds lost) {
-        try (Producer<byte[], byte[]> producer = fencingProducer()) {
-            producer.initTransactions();
+    private void writeIds(UsedIds lost) throws IOException {
+        inTransaction(send -> {
             UsedIds own = new UsedIds();
             read(into(own));
-            producer.beginTransaction();
             String value = own.skipping(lost, context.broker().clock().instant());
-            send(producer, new StatePart.SchemaRecord(UsedIds.KEY, Optional.of(value), -1));
+            send.accept(new StatePart.SchemaRecord(UsedIds.KEY, Optional.of(value), -1));
+            return true;
+        });
+    }
+
+    /** Reads the registry, and then gives the records to append. */
+    interface Change<T> {
+        T make(Consumer<StatePart.SchemaRecord> send) throws IOException;
+    }
+
+    /** Writes as the registry does: in one transaction, after it has fenced all other writers. */
+    <T> T inTransaction(Change<T> change) throws IOException {
+        try (Producer<byte[], byte[]> producer = fencingProducer()) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            T result = change.make(one -> send(producer, one));
             producer.commitTransaction();
+            return result;
         }
     }
 
-    /** It writes as the registry does: in one transaction, after it has fenced all other writers. */
     private Producer<byte[], byte[]> fencingProducer() {
         RegistrySettings registry = RegistrySettings.of(context.node().clients());
         new CompactedTopic(registry.topic(), registry.replicas(), registry.recordLimit()).ensure(admin);

@@ -11,18 +11,22 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.Uptime;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.registry.store.SchemaHistory;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 
@@ -49,6 +53,7 @@ final class StateSaver implements WarningSource {
     private long pauseMs;
     private long waitingSinceMs = Uptime.ms();
     private boolean saved;
+    private boolean forgotSchemas;
     private OptionalLong runningSinceMs = OptionalLong.empty();
     private Optional<String> failure = Optional.empty();
 
@@ -68,6 +73,7 @@ final class StateSaver implements WarningSource {
         if (admin.isEmpty() || !tiers.isInUse() || (!isFirst && schemasEnd == 0)) {
             waitingSinceMs = Uptime.ms();
             saved = false;
+            forgotSchemas = false;
             failure = Optional.empty();
             return;
         }
@@ -76,15 +82,15 @@ final class StateSaver implements WarningSource {
         long soonMs = Math.min(intervalMs, SOON_MS);
         boolean changed = schemasEnd > 0 && schemasEnd != savedSchemasEnd;
         if ((isFirst && waitedMs >= (saved ? intervalMs : soonMs))
+                || (forgotSchemas && waitedMs >= soonMs)
                 || (changed && waitedMs >= (failure.isEmpty() ? pauseMs : soonMs))) {
             runningSinceMs = OptionalLong.of(Uptime.ms());
             admin.get()
-                    .onStore((store, keys) -> {
-                        save(context, store, keys);
-                        return true;
-                    })
-                    .whenComplete((done, thrown) ->
-                            ended(schemasEnd, Optional.ofNullable(thrown).map(TierContext::reason)));
+                    .onStore((store, keys) -> save(context, store, keys))
+                    .whenComplete((forgot, thrown) -> ended(
+                            schemasEnd,
+                            Boolean.TRUE.equals(forgot),
+                            Optional.ofNullable(thrown).map(TierContext::reason)));
         }
     }
 
@@ -96,22 +102,33 @@ final class StateSaver implements WarningSource {
                 .orElse(0L);
     }
 
-    /** Saves a state now. Blocks. */
-    static void save(TierContext context, ObjectStore store, Keys keys) throws IOException {
-        new SavedStates(store, keys)
-                .save(
-                        context.image().tiers().storeId().orElseThrow(),
-                        System.currentTimeMillis(),
-                        writer -> fill(context, writer));
+    /** Saves a state now. Returns whether an earlier one has schemas that the registry has forgotten. Blocks. */
+    static boolean save(TierContext context, ObjectStore store, Keys keys) throws IOException {
+        SavedStates states = new SavedStates(store, keys);
+        SavedStates.Source source = new SavedStates.Source() {
+            private SchemaHistory schemas = new SchemaHistory();
+
+            @Override
+            public void fill(StateWriter writer) throws IOException {
+                try (Admin admin = context.openAdmin()) {
+                    new SavedGroups(admin, context.image()).save(writer);
+                    schemas = new SavedSchemas(context, admin).save(writer);
+                    new AccessRules(admin).save(writer);
+                } catch (KafkaException | IllegalStateException | UncheckedIOException failure) {
+                    throw new IOException(TierContext.reason(failure), failure);
+                }
+                saveTopics(context.image(), writer);
+            }
+
+            @Override
+            public boolean lacksPartOf(StateIndex earlier) throws IOException {
+                return !schemas.lacksOf(SavedSchemas.history(states, earlier)).isEmpty();
+            }
+        };
+        return states.save(context.image().tiers().storeId().orElseThrow(), System.currentTimeMillis(), source);
     }
 
-    private static void fill(TierContext context, StateWriter writer) throws IOException {
-        try (Admin admin = context.openAdmin()) {
-            new SavedGroups(admin, context.image()).save(writer);
-            new SavedSchemas(context, admin).save(writer);
-            new AccessRules(admin).save(writer);
-        }
-        MetadataImage image = context.image();
+    private static void saveTopics(MetadataImage image, StateWriter writer) throws IOException {
         for (TopicImage topic : image.topics().all()) {
             TieredTopic tiered = image.tiers().topic(topic.id());
             if (tiered.enabled()) {
@@ -137,7 +154,8 @@ final class StateSaver implements WarningSource {
                 && !topic.name().equals(RegistrySettings.TOPIC);
     }
 
-    private synchronized void ended(long schemasEnd, Optional<String> reason) {
+    private synchronized void ended(long schemasEnd, boolean forgot, Optional<String> reason) {
+        forgotSchemas = reason.isEmpty() ? forgot : forgotSchemas;
         pauseMs = Math.min(SOON_MS, PAUSE_PER_SAVING * (Uptime.ms() - runningSinceMs.orElseThrow()));
         savedSchemasEnd = reason.isEmpty() ? schemasEnd : savedSchemasEnd;
         runningSinceMs = OptionalLong.empty();
@@ -148,6 +166,14 @@ final class StateSaver implements WarningSource {
 
     @Override
     public synchronized void look(long nowMs, Consumer<Finding> found) {
+        if (forgotSchemas) {
+            found.accept(Finding.of(
+                    WarningKind.TIERED_STORAGE,
+                    "the saved schemas",
+                    "the store has schemas that the registry has forgotten, as after a backup. Register no schema, and run"
+                            + " 'ottla tier restore --in-place'",
+                    0));
+        }
         boolean hangs = nowMs - runningSinceMs.orElse(nowMs) > HANGS_AFTER_MS;
         (hangs ? Optional.of("an attempt has not ended in five minutes") : failure)
                 .ifPresent(reason -> found.accept(Finding.of(

@@ -59,7 +59,7 @@ public final class TierAdmin {
             try {
                 result.complete(
                         work.run(node.binding.forChanges(Priority.OPERATOR).store(), node.binding.keys()));
-            } catch (IOException | RuntimeException failure) {
+            } catch (IOException | RuntimeException | Error failure) {
                 result.completeExceptionally(new IOException(Reasons.of(failure), failure));
             }
         });

@@ -104,6 +104,15 @@ final class RecordFormat {
         return RecordReader.read(name, content, timestamp);
     }
 
+    /** The same, but empty for a record that is not the registry's. The registry skips such a record too, and warns of it. */
+    static Optional<LogEntry> decodeIfOwn(String key, @Nullable String value) {
+        try {
+            return decode(key, value, 0);
+        } catch (InvalidSchema | IllegalArgumentException foreign) {
+            return Optional.empty();
+        }
+    }
+
     private static @Nullable String scope(SubjectName scope) {
         return scope.equals(SubjectName.GLOBAL) ? null : scope.qualified();
     }

@@ -2,7 +2,6 @@ package io.ottla.registry.store;
 
 import io.ottla.registry.state.LogEntry;
 import io.ottla.registry.state.SubjectName;
-import io.ottla.schemas.InvalidSchema;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,13 +31,7 @@ public final class UsedIds {
 
     /** Takes a record of the topic in. */
     public void add(String key, @Nullable String value) {
-        Optional<LogEntry> entry;
-        try {
-            entry = RecordFormat.decode(key, value, 0);
-        } catch (InvalidSchema | IllegalArgumentException foreign) {
-            // The registry skips such a record too, and warns of it.
-            return;
-        }
+        Optional<LogEntry> entry = RecordFormat.decodeIfOwn(key, value);
         if (entry.orElse(null) instanceof LogEntry.SchemaPut put) {
             highest.merge(put.schema().subject().context(), put.schema().id(), Math::max);
         } else if (entry.orElse(null) instanceof LogEntry.IdsUsed used) {

@@ -2,18 +2,21 @@ package io.ottla.tier.saved;
 
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.TierCodec;
+import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -27,17 +30,24 @@ import java.util.regex.Pattern;
  * <pre>
  * CLUSTER/state/STORE_ID/NUMBER-RANDOM/N        a {@link StatePart}
  * CLUSTER/state/STORE_ID/NUMBER-RANDOM/index    the {@link StateIndex}
+ * CLUSTER/state/STORE_ID/NUMBER-RANDOM/kept     empty; the state has something that its cluster has forgotten
  * </pre>
  */
 public record SavedStates(ObjectStore store, Keys keys) {
     static final String INDEX = "/index";
-    private static final int KEPT = 3;
-    private static final Pattern KEY = Pattern.compile("(.*/state/([^/]+)/(\\d{18})-[0-9a-f]+)/(index|\\d+)");
+    private static final String KEPT = "/kept";
+    private static final int NEWEST = 3;
+    private static final Pattern KEY = Pattern.compile("(.*/state/([^/]+)/(\\d{18})-[0-9a-f]+)/(index|kept|\\d+)");
 
     /** Gives a writer the state's entries. */
     public interface Source {
         /** Throws if it cannot give them all. */
         void fill(StateWriter writer) throws IOException;
+
+        /** Whether an earlier state has something that the cluster has forgotten. It is asked after {@link #fill}. */
+        default boolean lacksPartOf(StateIndex earlier) throws IOException {
+            return false;
+        }
     }
 
     /** Takes the parts of a state. */
@@ -65,10 +75,20 @@ public record SavedStates(ObjectStore store, Keys keys) {
         return folders;
     }
 
-    /** Writes a state. It first deletes what failed attempts have left, and afterwards all but the newest few states. */
-    public void save(String storeId, long nowMs, Source source) throws IOException {
+    private NavigableMap<Folder, List<String>> list(String storeId) throws IOException {
         NavigableMap<Folder, List<String>> own = list();
         own.keySet().removeIf(folder -> !folder.storeId().equals(storeId));
+        return own;
+    }
+
+    /**
+     * Writes a state. It first deletes what failed attempts have left, and afterwards all but the newest few states. A state that
+     * has something which the cluster has forgotten stays (safety rule R12).
+     *
+     * @return whether there is such a state
+     */
+    public boolean save(String storeId, long nowMs, Source source) throws IOException {
+        NavigableMap<Folder, List<String>> own = list(storeId);
         long number = own.isEmpty() ? 1 : own.firstKey().number() + 1;
         List<Folder> whole = new ArrayList<>();
         for (Map.Entry<Folder, List<String>> state : own.entrySet()) {
@@ -89,9 +109,57 @@ public record SavedStates(ObjectStore store, Keys keys) {
                         number,
                         ThreadLocalRandom.current().nextLong()));
         source.fill(writer);
+        Set<Folder> kept = keep(own, whole, source);
         writer.finish(nowMs);
-        for (Folder old : whole.stream().skip(KEPT - 1).toList()) {
-            delete(old, own.getOrDefault(old, List.of()));
+        for (Folder old : whole.stream().skip(NEWEST - 1).toList()) {
+            if (!kept.contains(old)) {
+                delete(old, own.getOrDefault(old, List.of()));
+            }
+        }
+        return !kept.isEmpty();
+    }
+
+    /** Only the newest state is compared for the first time: what an older one has more, the cluster has deleted and may have compacted. */
+    private Set<Folder> keep(Map<Folder, List<String>> own, List<Folder> whole, Source source) throws IOException {
+        Set<Folder> kept = new HashSet<>();
+        boolean compared = false;
+        for (Folder folder : whole) {
+            String mark = folder.name() + KEPT;
+            boolean marked = own.getOrDefault(folder, List.of()).contains(mark);
+            try {
+                if ((marked || !compared) && source.lacksPartOf(index(folder))) {
+                    kept.add(folder);
+                    if (!marked) {
+                        store.put(mark, Content.of(new byte[0]));
+                    }
+                } else if (marked) {
+                    store.delete(mark);
+                }
+                compared = true;
+            } catch (StoreException failure) {
+                failure.rethrowUnlessOfObject();
+            }
+        }
+        return kept;
+    }
+
+    /** The states that may have something which the cluster has forgotten, the newest first. */
+    public List<StateIndex> keptAndNewest(String storeId) throws IOException {
+        List<StateIndex> found = new ArrayList<>();
+        for (Map.Entry<Folder, List<String>> state : list(storeId).entrySet()) {
+            if (found.isEmpty() || state.getValue().contains(state.getKey().name() + KEPT)) {
+                whole(state.getKey(), state.getValue(), note -> {}).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    /** Deletes the states that were kept, because an operator gives up what only they have. */
+    public void release(String storeId) throws IOException {
+        for (Map.Entry<Folder, List<String>> state : list(storeId).entrySet()) {
+            if (state.getValue().contains(state.getKey().name() + KEPT)) {
+                delete(state.getKey(), state.getValue());
+            }
         }
     }
 
@@ -117,23 +185,32 @@ public record SavedStates(ObjectStore store, Keys keys) {
             notes.accept("several clusters with this id have saved states; the one that has saved most often counts");
         }
         for (Map.Entry<Folder, List<String>> state : states.entrySet()) {
-            String key = state.getKey().name() + INDEX;
-            try {
-                if (state.getValue().contains(key)) {
-                    StateIndex index = read(key, OptionalInt.empty(), StateIndex.class);
-                    for (StateIndex.Kind kind : StateIndex.Kind.values()) {
-                        visit(index, kind, part -> {});
-                    }
-                    return Optional.of(index);
-                }
-            } catch (StoreException failure) {
-                if (failure.kind() != StoreException.Kind.MISSING && failure.kind() != StoreException.Kind.DAMAGED) {
-                    throw failure;
-                }
-                notes.accept("a saved state is passed over: " + failure.getMessage());
+            Optional<StateIndex> index = whole(state.getKey(), state.getValue(), notes);
+            if (index.isPresent()) {
+                return index;
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<StateIndex> whole(Folder folder, List<String> objects, Consumer<String> notes) throws IOException {
+        try {
+            if (objects.contains(folder.name() + INDEX)) {
+                StateIndex index = index(folder);
+                for (StateIndex.Kind kind : StateIndex.Kind.values()) {
+                    visit(index, kind, part -> {});
+                }
+                return Optional.of(index);
+            }
+        } catch (StoreException failure) {
+            failure.rethrowUnlessOfObject();
+            notes.accept("a saved state is passed over: " + failure.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    private StateIndex index(Folder folder) throws IOException {
+        return read(folder.name() + INDEX, OptionalInt.empty(), StateIndex.class);
     }
 
     /** The tiered topics of a state, by their folders. A state that 0.2.0 saved names none. */

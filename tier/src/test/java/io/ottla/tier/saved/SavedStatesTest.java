@@ -71,6 +71,36 @@ class SavedStatesTest {
         assertThat(notes).singleElement().asString().contains("wrong checksum");
     }
 
+    private boolean saveLacking(long timeMs, long lackedMs) throws IOException {
+        return states.save("s", timeMs, new SavedStates.Source() {
+            @Override
+            public void fill(StateWriter writer) throws IOException {
+                writer.addUntiered("topic");
+            }
+
+            @Override
+            public boolean lacksPartOf(StateIndex earlier) {
+                return earlier.savedMs() == lackedMs;
+            }
+        });
+    }
+
+    @Test
+    void aStateWithSomethingForgottenStaysUntilThatIsBackOrGivenUp() throws IOException {
+        save("s", 1);
+        for (long timeMs = 2; timeMs <= 9; timeMs++) {
+            assertThat(saveLacking(timeMs, 1)).isTrue();
+        }
+        assertThat(states.keptAndNewest("s")).extracting(StateIndex::savedMs).containsExactly(9L, 1L);
+
+        assertThat(saveLacking(10, 9)).isTrue();
+        assertThat(states.keptAndNewest("s")).extracting(StateIndex::savedMs).containsExactly(10L, 9L);
+
+        states.release("s");
+        assertThat(saveLacking(11, 9)).isFalse();
+        assertThat(files()).hasSize(6);
+    }
+
     @Test
     void failedAttemptsDisplaceNothingAndDoNotPileUp() throws IOException {
         save("s", 1);

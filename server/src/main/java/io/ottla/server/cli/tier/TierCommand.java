@@ -85,8 +85,7 @@ public final class TierCommand extends CommandGroup {
                     boolean allOffsets,
             @Option(
                             names = "--accept-loss",
-                            description =
-                                    "Go on although records that the store once had are missing, or would expire.")
+                            description = "Go on although records or schemas that the store once had cannot come back.")
                     boolean acceptLoss,
             @Option(names = "--execute", description = EXECUTE) boolean execute) {
         if (inPlace && (from != null || takeOver || allOffsets)) {
