@@ -183,7 +183,7 @@ record ClusterRestore(
             return;
         }
         lost.tell(job);
-        job.note("state", "", "users, tokens, links, and the settings of brokers and groups are never saved");
+        job.note("state", "", "users, tokens, links, and the settings of brokers are never saved");
         new SavedSchemas(context, admin).restore(job, states, index);
         AccessRules rules = new AccessRules(admin);
         rules.restoreQuotas(job, states, index);

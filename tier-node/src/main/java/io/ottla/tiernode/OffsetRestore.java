@@ -11,16 +11,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 
@@ -49,6 +56,7 @@ record OffsetRestore(
         }
         try {
             if (!wanted.isEmpty()) {
+                restoreSettings(group);
                 restore(group, wanted);
             }
         } catch (KafkaException failure) {
@@ -60,6 +68,35 @@ record OffsetRestore(
         }
         if (!lost.isEmpty()) {
             job.skip("group", group.name(), "its offsets in topics that are not restored: " + String.join(", ", lost));
+        }
+    }
+
+    /** A queue without its settings would deliver aborted records, or drop failed ones. What is set here already stays. */
+    private void restoreSettings(StatePart.Group group) {
+        if (group.settings().isEmpty()) {
+            return;
+        }
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group.name());
+        Map<String, String> missing = new TreeMap<>(group.settings());
+        result(admin.describeConfigs(List.of(resource)).all())
+                .getOrDefault(resource, new Config(List.of()))
+                .entries()
+                .stream()
+                .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG)
+                .forEach(entry -> missing.remove(entry.name()));
+        if (missing.isEmpty()) {
+            return;
+        }
+        List<AlterConfigOp> changes = missing.entrySet().stream()
+                .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
+                .toList();
+        try {
+            result(admin.incrementalAlterConfigs(
+                            Map.of(resource, changes), new AlterConfigsOptions().validateOnly(!job.executes))
+                    .all());
+            job.changed("group", group.name(), "its settings " + missing);
+        } catch (InvalidConfigurationException refused) {
+            job.fail("group", group.name(), "its settings " + missing + " are refused: " + refused.getMessage());
         }
     }
 

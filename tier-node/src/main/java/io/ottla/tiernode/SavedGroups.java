@@ -2,7 +2,9 @@ package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
@@ -21,9 +23,10 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.internals.Topic;
 
 /**
- * Reads groups' offsets. A share group's start offsets stand for its committed ones. Blocks.
+ * Reads groups' offsets and settings. A share group's start offsets stand for its committed ones. Blocks.
  *
  * @param image older than the offsets, so that an offset of a deleted topic never gets the id of its successor
  */
@@ -32,6 +35,7 @@ record SavedGroups(Admin admin, MetadataImage image) {
 
     /** Fails if any group cannot be read, because a state that lacks groups must not displace a whole one. */
     void save(StateWriter writer) throws IOException {
+        requireCoordinators(image);
         List<GroupListing> groups = List.copyOf(result(admin.listGroups().all()));
         for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
             List<Supplier<StatePart.Group>> asked =
@@ -42,6 +46,19 @@ record SavedGroups(Admin admin, MetadataImage image) {
                 StatePart.Group group = answer.get();
                 if (!group.offsets().isEmpty()) {
                     writer.add(group);
+                }
+            }
+        }
+    }
+
+    /** A list of groups succeeds without those whose coordinator is missing. */
+    static void requireCoordinators(MetadataImage image) throws IOException {
+        for (TopicImage topic :
+                image.topics().topic(Topic.GROUP_METADATA_TOPIC_NAME).stream().toList()) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (!partition.hasLeader()) {
+                    throw new IOException(topic.name() + "-" + partition.partition()
+                            + " has no leader, so its groups would be missing");
                 }
             }
         }
@@ -58,9 +75,13 @@ record SavedGroups(Admin admin, MetadataImage image) {
                         .thenApply(found -> offsets(found, offset -> offset));
         return () -> {
             try {
-                return new StatePart.Group(group, share, result(offsets));
+                return new StatePart.Group(
+                        group,
+                        share,
+                        result(offsets),
+                        image.config(new ConfigResource(ConfigResource.Type.GROUP, group)));
             } catch (GroupIdNotFoundException deleted) {
-                return new StatePart.Group(group, share, List.of());
+                return new StatePart.Group(group, share, List.of(), Map.of());
             }
         };
     }

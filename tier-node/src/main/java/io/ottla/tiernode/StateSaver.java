@@ -112,6 +112,7 @@ final class StateSaver implements WarningSource {
             public void fill(StateWriter writer) throws IOException {
                 try (Admin admin = context.openAdmin()) {
                     new SavedGroups(admin, context.image()).save(writer);
+                    SavedGroups.requireCoordinators(context.image());
                     schemas = new SavedSchemas(context, admin).save(writer);
                     new AccessRules(admin).save(writer);
                 } catch (KafkaException | IllegalStateException | UncheckedIOException failure) {

@@ -117,12 +117,23 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
     private boolean acceptExisting(FoundTopic topic, TopicImage existing, boolean takeOver) throws IOException {
         TieredTopic tiered = context.image().tiers().topic(existing.id());
         boolean owned = tiered.adopted().contains(topic.folder());
+        Keys own = new Keys(context.node().clusterId());
+        if (topic.folder().equals(own.topic(existing.id()))) {
+            job.fail(
+                    "topic",
+                    topic.name(),
+                    "the metadata has forgotten that it is tiered. Run 'ottla topic alter " + topic.name()
+                            + " --config remote.storage.enable=true', then run the command again");
+            return false;
+        }
         if (!owned && !continues(existing, tiered, topic)) {
-            job.fail("topic", topic.name(), "this cluster has another topic of that name; delete it first");
+            job.fail(
+                    "topic",
+                    topic.name(),
+                    "this cluster has another topic of that name; delete it first, if its records may go");
             return false;
         }
         job.skip("topic", topic.name(), "it is restored already");
-        Keys own = new Keys(context.node().clusterId());
         for (FoundPartition one : topic.partitions()) {
             TopicIdPartition id = new TopicIdPartition(existing.id(), one.partition(), topic.name());
             if (one.state() == FoundPartition.State.DAMAGED

@@ -17,9 +17,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,6 +48,8 @@ class TieredReplicasTest {
         mount(store);
         cluster = TieredTopic.nodesWithStore(store)
                 .brokers(3)
+                .set(2, "broker.rack", "far")
+                .set("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")
                 .set(2, "ottla.tier.url", "file://" + mounts.resolve("store"))
                 .set("transaction.state.log.num.partitions", "1")
                 .start();
@@ -174,6 +178,32 @@ class TieredReplicasTest {
         assertThat(topic.write(2_500, 2_600).readFrom(0)).isEqualTo(numbers(0, 2_600));
         mount(store);
         awaitInSync(topic, 1, 2);
+    }
+
+    @Test
+    void aConsumerIsNotSentToAFollowerThatHasLostTheStore() throws Exception {
+        TieredTopic topic = TieredTopic.create(cluster, admin, "near", List.of(1, 2))
+                .write(0, 1_500)
+                .flushToStore();
+        await().atMost(PATIENCE).until(() -> topic.localBytes(2) == 0);
+        cluster.stopBroker(2);
+        mount(Files.createDirectory(mounts.resolve("unmounted")));
+        cluster.startBroker(2);
+        awaitInSync(topic, 1, 2);
+
+        try (Consumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrapServers(),
+                        "client.rack",
+                        "far",
+                        "auto.offset.reset",
+                        "earliest"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(List.of(topic.partition()));
+            assertThat(topic.readTo(consumer, 1_500)).isEqualTo(numbers(0, 1_500));
+        }
     }
 
     /** Broker 1 leads and has every record on its disk. The others have only the tail. */

@@ -177,6 +177,34 @@ class TierBackupTest {
     }
 
     @Test
+    void aTopicThatWasTieredAfterTheBackupKeepsItsLogAndGetsItsStoreBack() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic late = TieredTopic.create(cluster, admin, "late", List.of(1), "remote.storage.enable=false")
+                    .write(0, 100);
+            Path data = logsOf(admin).getParent();
+            cluster.stopBroker(1);
+            copy(data, folder.resolve("backup"));
+            cluster.startBroker(1);
+            late.set("remote.storage.enable=true");
+            late.flushToStore().write(100, 200).flushToStore();
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("lost"));
+            copy(folder.resolve("backup"), data);
+            cluster.startBroker(1);
+
+            assertThat(operator.tier(1, 1, "restore --in-place --execute"))
+                    .contains("ottla topic alter late --config remote.storage.enable=true")
+                    .doesNotContain("delete it");
+            late.set("remote.storage.enable=true");
+            operator.tier(1, 0, "restore --in-place --execute");
+
+            assertThat(late.readFrom(0)).isEqualTo(numbers(0, 200));
+        }
+    }
+
+    @Test
     void aCopyOfTheClusterDeletesNothingOfTheOriginal() throws Exception {
         try (OttlaCluster cluster = nodes().start();
                 Admin admin = admin(cluster)) {

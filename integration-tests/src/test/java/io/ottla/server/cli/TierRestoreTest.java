@@ -24,8 +24,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,6 +194,56 @@ class TierRestoreTest {
             assertThat(next).isGreaterThan(unsaved);
             assertThat(operator.tier(1, 0, restore)).contains("schemas: they are restored already");
             assertThat(register(cluster, "another", "double")).isEqualTo(next + 1);
+        }
+    }
+
+    @Test
+    void aQueueComesBackWithItsSettingsFromAStateThatHadAllGroups() throws Exception {
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
+        String restore;
+        try (OttlaCluster cluster = nodes().brokers(3)
+                        .set("offsets.topic.replication.factor", "1")
+                        .set("share.coordinator.state.topic.replication.factor", "3")
+                        .start();
+                Admin admin = admin(cluster)) {
+            restore = "restore --execute --from "
+                    + admin.describeCluster().clusterId().get();
+            TieredTopic jobs =
+                    TieredTopic.create(cluster, admin, "jobs", List.of(1, 2, 3)).write(0, 10);
+            ConfigEntry committed = new ConfigEntry("share.isolation.level", "read_committed");
+            admin.incrementalAlterConfigs(
+                            Map.of(group, List.of(new AlterConfigOp(committed, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+            admin.alterShareGroupOffsets(group.name(), Map.of(jobs.partition(), 7L))
+                    .all()
+                    .get();
+            Operator operator = new Operator(cluster);
+            operator.tier(1, 0, "flush");
+            int coordinator = new TieredTopic(cluster, admin, "__consumer_offsets")
+                    .description()
+                    .partitions()
+                    .get(0)
+                    .leader()
+                    .id();
+
+            cluster.stopBroker(coordinator);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(coordinator % 3 + 1, 1, "flush"))
+                            .contains("__consumer_offsets-0 has no leader"));
+        }
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            assertThat(new Operator(cluster).tier(1, 0, restore))
+                    .contains("workers: its settings {share.isolation.level=read_committed}", "workers: 1 offset");
+            assertThat(admin.describeConfigs(List.of(group))
+                            .all()
+                            .get()
+                            .get(group)
+                            .get("share.isolation.level")
+                            .value())
+                    .isEqualTo("read_committed");
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.OptionalInt;
 
 /**
  * Sends consumers to a replica in their own rack (KIP-392), where {@code replica.selector.class} asks for that. Only replicas in sync are
- * named: they have everything that a consumer may have read. Any thread.
+ * named: they have everything that a consumer may have read. For a tiered topic, the store must work for them too. Any thread.
  */
 public final class NearReplicas {
     private static final String RACK_AWARE = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
@@ -44,6 +44,8 @@ public final class NearReplicas {
         return known.get().isr().stream()
                 .mapToInt(Integer::intValue)
                 .filter(id -> isInRack(image, id, consumer.rack()))
+                .filter(id -> !image.tiers().topic(topic.id()).enabled()
+                        || image.tiers().serves(id))
                 .findFirst();
     }
 

@@ -22,6 +22,11 @@ public record Keys(String clusterId) {
         return clusterId + "/store-" + storeId;
     }
 
+    /** The object by which a node tries whether it may write. */
+    public String probe(int nodeId) {
+        return clusterId + "/probe-" + nodeId;
+    }
+
     /** The folder of a topic. */
     public String topic(Uuid topicId) {
         return clusterId + "/" + topicId;

@@ -23,8 +23,13 @@ public record StatePart(
     /** A tiered topic, where each of its partitions starts and ends in the store, and the folders that it has taken over. */
     public record Tiered(String name, Uuid id, List<Long> starts, List<Long> ends, List<String> adopted) {}
 
-    /** Offsets of a group. Those of a share group are its start offsets. */
-    public record Group(String name, boolean share, List<Offset> offsets) {}
+    /** Offsets and settings of a group. The offsets of a share group are its start offsets. */
+    public record Group(String name, boolean share, List<Offset> offsets, Map<String, String> settings) {
+        /** A group that 0.2.0 saved has no settings. */
+        public Group {
+            settings = Objects.requireNonNullElse(settings, Map.of());
+        }
+    }
 
     /** A committed offset. The id tells its topic from a later one of the same name; it is empty if the topic was too new. */
     public record Offset(String topic, Optional<Uuid> topicId, int partition, long offset, String metadata) {}

@@ -106,7 +106,14 @@ public final class StoreBinding {
         stores.apply(Priority.REBUILD).put(keys.store(storeId), Content.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Deletes that object, when another node's has been committed instead. */
+    /** Writes an object and deletes it. A look at the store's id does not show a key or a mount that may only read. */
+    void tryWriting(int nodeId) throws IOException {
+        ObjectStore store = stores.apply(Priority.REBUILD);
+        store.put(keys.probe(nodeId), Content.of(new byte[1]));
+        store.delete(keys.probe(nodeId));
+    }
+
+    /** Deletes the object of {@link #mark}, when another node's has been committed instead. */
     void unmark(String storeId) throws IOException {
         stores.apply(Priority.DELETION).delete(keys.store(storeId));
     }

@@ -40,6 +40,7 @@ final class StoreKeeper {
     private boolean checking;
     private boolean found;
     private boolean reporting;
+    private boolean wasRefused;
     private long checkedAtMs;
     private long dueMs;
     private long pauseMs;
@@ -108,12 +109,14 @@ final class StoreKeeper {
         Optional<String> named = image.tiers().storeId();
         checkedId = named;
         boolean mayBind = TierSwitch.mayBind(image, host.nodeId());
+        boolean triesWriting = wasRefused;
         String newId = String.format(Locale.ROOT, "%016x%016x", random.getAsLong(), random.getAsLong());
         new Jobs(host)
                 .run(
                         Lane.BINDING,
-                        () -> findOrMark(named, mayBind, newId),
+                        () -> findOrMark(named, mayBind, newId, triesWriting),
                         isNamed -> {
+                            wasRefused &= !triesWriting;
                             if (isNamed) {
                                 report(named, true, Optional.empty());
                             } else {
@@ -124,8 +127,12 @@ final class StoreKeeper {
     }
 
     /** Returns true if the store is the named one, and false if it has been marked to become the cluster's. */
-    private boolean findOrMark(Optional<String> named, boolean mayBind, String newId) throws IOException {
+    private boolean findOrMark(Optional<String> named, boolean mayBind, String newId, boolean triesWriting)
+            throws IOException {
         if (named.isPresent() && binding.finds(named.get(), Priority.REBUILD)) {
+            if (triesWriting) {
+                binding.tryWriting(host.nodeId());
+            }
             return true;
         }
         if (named.isPresent() && !mayBind) {
@@ -182,6 +189,7 @@ final class StoreKeeper {
 
     /** A job has failed. If the store as a whole may be the cause, all of the node's jobs pause, and the store is checked. */
     void failed(Throwable failure) {
+        wasRefused |= isRefusal(failure);
         long nowMs = host.uptimeMs();
         if (isOfWholeStore(failure) && nowMs >= pausedUntilMs) {
             pauseMs = nextPauseMs(pauseMs);

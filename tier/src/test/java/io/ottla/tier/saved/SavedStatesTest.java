@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,7 +108,7 @@ class SavedStatesTest {
         for (int attempt = 0; attempt < 10; attempt++) {
             assertThatThrownBy(() -> states.save("s", 2, writer -> {
                         writer.addUntiered("topic");
-                        writer.add(new StatePart.Group("group", false, List.of()));
+                        writer.add(new StatePart.Group("group", false, List.of(), Map.of()));
                         throw new IOException("a coordinator is down");
                     }))
                     .hasMessageContaining("coordinator");

@@ -6,15 +6,30 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.IndexCache;
+import io.ottla.tier.state.Blockage;
+import io.ottla.tier.store.DirectoryStore;
+import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class StoreKeeperTest {
@@ -44,6 +59,52 @@ class StoreKeeperTest {
                 case "uptimeMs" -> nowMs;
                 default -> null;
             });
+
+    @Test
+    void aStoreThatMayOnlyBeReadIsTroubleUntilItTakesWritesAgain(@TempDir Path folder) throws IOException {
+        MetadataImage bound =
+                MetadataReplay.replay(IMAGE, new MetadataEvent.TiersChanged(List.of(new TierEvent.StoreBound("id"))));
+        WorkerHost prompt = proxy(WorkerHost.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "image" -> bound;
+            case "settings" -> BrokerSettings.of(Map.of());
+            case "execute", "after" -> {
+                ((Runnable) arguments[1]).run();
+                yield null;
+            }
+            case "ask" -> new CompletableFuture<>();
+            default -> method.invoke(host, arguments);
+        });
+        StoreException denied = new StoreException(StoreException.Kind.REFUSED, "access denied");
+        AtomicBoolean readOnly = new AtomicBoolean();
+        ObjectStore directory = new DirectoryStore(folder);
+        ObjectStore store = proxy(ObjectStore.class, (proxy, method, arguments) -> {
+            if (readOnly.get() && method.getName().equals("put")) {
+                throw denied;
+            }
+            return method.invoke(directory, arguments);
+        });
+        StoreBinding binding =
+                new StoreBinding(priority -> store, ms -> {}, new Keys("c"), () -> bound, new IndexCache(() -> 0));
+        binding.mark("id");
+        StoreKeeper keeper = new StoreKeeper(prompt, binding, new Commits(prompt), () -> 1);
+
+        readOnly.set(true);
+        keeper.failed(denied);
+        for (; nowMs < 120_000; nowMs += 10_000) {
+            keeper.tend();
+            assertThat(keeper.trouble().map(Blockage::text)).contains("access denied");
+        }
+        readOnly.set(false);
+        nowMs += 60_000;
+        keeper.tend();
+
+        assertThat(keeper.isUsable()).isTrue();
+        assertThat(folder.resolve("c").toFile().list()).containsExactly("store-id");
+    }
+
+    private <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, handler));
+    }
 
     @Test
     void aStoreThatHangsAtTheStartIsLoggedOnce() {
