@@ -62,7 +62,9 @@ public final class Wholeness {
 
     private static void checkHealth(int number, Health health) {
         assertThat(health.status()).as("node %s: %s", number, health.body()).isEqualTo(200);
-        assertThat(health.warnings()).as("warnings of node %s", number).isEmpty();
+        assertThat(health.warnings())
+                .as("warnings of node %s: %s", number, health.body())
+                .isEmpty();
     }
 
     /** A voter whose folder is gone stays listed under its node id until it is exchanged, but has no log end. */

@@ -30,6 +30,9 @@ final class Janitor {
     private static final int MAX_JOBS = 16;
     private static final long WORRY_AFTER_MS = 60_000;
 
+    /** Work that has failed is repeated within this time after its pause, unless it has gone to another node. */
+    private static final long REPEATED_WITHIN_MS = 5_000;
+
     private final Shared shared;
     private final WorkerHost host;
     private final PriorityQueue<Dropped> dropped = new PriorityQueue<>(Comparator.comparingLong(Dropped::dueMs));
@@ -39,6 +42,7 @@ final class Janitor {
 
     private final LongAdder sweptBytes = new LongAdder();
     private int jobs;
+    private int sweeps;
     private long pauseMs;
     private long pausedUntilMs;
     private long lateWritesDueMs;
@@ -121,6 +125,14 @@ final class Janitor {
                 sweepLateWrites();
             }
         }
+        if (jobs + sweeps == 0 && nowMs - pausedUntilMs >= REPEATED_WITHIN_MS) {
+            trouble = Optional.empty();
+        }
+    }
+
+    /** Counts a partition's sweep that begins, or with -1 one that has ended. */
+    void sweeping(int change) {
+        sweeps += change;
     }
 
     /** Two brokers may overlap, because every step can be repeated. */

@@ -88,6 +88,7 @@ final class PartitionSweeps {
 
     private void sweep(Situation now) {
         running = true;
+        janitor.sweeping(1);
         dueMs = shared.host().uptimeMs() + Janitor.SWEEP_EVERY_MS;
         // Until this cluster has a manifest of its own, a restore would need the other cluster's.
         boolean restoring = now.pointer()
@@ -113,6 +114,7 @@ final class PartitionSweeps {
 
     private void swept(Situation before, Sweep.Result result, boolean restoring) {
         running = false;
+        janitor.sweeping(-1);
         janitor.swept(result.bytes());
         objection = result.objection();
         hole = result.hole();
@@ -157,6 +159,7 @@ final class PartitionSweeps {
 
     private void failed(Throwable failure) {
         running = false;
+        janitor.sweeping(-1);
         planIn(0);
         if (!(failure instanceof ProgressListener.Voided)) {
             janitor.failed(failure);

@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -60,25 +59,31 @@ class StoreKeeperTest {
                 default -> null;
             });
 
-    @Test
-    void aStoreThatMayOnlyBeReadIsTroubleUntilItTakesWritesAgain(@TempDir Path folder) throws IOException {
-        MetadataImage bound =
-                MetadataReplay.replay(IMAGE, new MetadataEvent.TiersChanged(List.of(new TierEvent.StoreBound("id"))));
-        WorkerHost prompt = proxy(WorkerHost.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "image" -> bound;
-            case "settings" -> BrokerSettings.of(Map.of());
-            case "execute", "after" -> {
-                ((Runnable) arguments[1]).run();
-                yield null;
-            }
-            case "ask" -> new CompletableFuture<>();
-            default -> method.invoke(host, arguments);
-        });
-        StoreException denied = new StoreException(StoreException.Kind.REFUSED, "access denied");
-        AtomicBoolean readOnly = new AtomicBoolean();
+    private final MetadataImage bound =
+            MetadataReplay.replay(IMAGE, new MetadataEvent.TiersChanged(List.of(new TierEvent.StoreBound("id"))));
+
+    /** Its jobs run at once, and the controller never answers. */
+    private final WorkerHost prompt = proxy(WorkerHost.class, (proxy, method, arguments) -> switch (method.getName()) {
+        case "image" -> bound;
+        case "settings" -> BrokerSettings.of(Map.of());
+        case "execute", "after" -> {
+            ((Runnable) arguments[1]).run();
+            yield null;
+        }
+        case "ask" -> new CompletableFuture<>();
+        default -> method.invoke(host, arguments);
+    });
+
+    private final StoreException denied = new StoreException(StoreException.Kind.REFUSED, "access denied");
+    private boolean readOnly;
+
+    @TempDir
+    Path folder;
+
+    private StoreKeeper keeperOfFolder() throws IOException {
         ObjectStore directory = new DirectoryStore(folder);
         ObjectStore store = proxy(ObjectStore.class, (proxy, method, arguments) -> {
-            if (readOnly.get() && method.getName().equals("put")) {
+            if (readOnly && method.getName().equals("put")) {
                 throw denied;
             }
             return method.invoke(directory, arguments);
@@ -86,20 +91,42 @@ class StoreKeeperTest {
         StoreBinding binding =
                 new StoreBinding(priority -> store, ms -> {}, new Keys("c"), () -> bound, new IndexCache(() -> 0));
         binding.mark("id");
-        StoreKeeper keeper = new StoreKeeper(prompt, binding, new Commits(prompt), () -> 1);
+        return new StoreKeeper(prompt, binding, new Commits(prompt), () -> 1);
+    }
 
-        readOnly.set(true);
+    @Test
+    void aStoreThatMayOnlyBeReadIsTroubleUntilItTakesWritesAgain() throws IOException {
+        StoreKeeper keeper = keeperOfFolder();
+
+        readOnly = true;
         keeper.failed(denied);
         for (; nowMs < 120_000; nowMs += 10_000) {
             keeper.tend();
             assertThat(keeper.trouble().map(Blockage::text)).contains("access denied");
         }
-        readOnly.set(false);
+        readOnly = false;
         nowMs += 60_000;
         keeper.tend();
 
         assertThat(keeper.isUsable()).isTrue();
         assertThat(folder.resolve("c").toFile().list()).containsExactly("store-id");
+    }
+
+    @Test
+    void aFailedDeletionIsNoTroubleOnceItsWorkHasGoneToAnotherNode() throws IOException {
+        StoreKeeper keeper = keeperOfFolder();
+        Janitor janitor = new Janitor(new Shared(prompt, null, keeper, null, null));
+        janitor.failed(denied);
+        janitor.sweeping(1);
+        nowMs = 120_000;
+        keeper.tend();
+        janitor.tend();
+        assertThat(janitor.trouble()).isPresent();
+
+        janitor.sweeping(-1);
+        janitor.tend();
+
+        assertThat(janitor.trouble()).isEmpty();
     }
 
     private <T> T proxy(Class<T> type, InvocationHandler handler) {
