@@ -138,7 +138,7 @@ final class Janitor {
     /** Two brokers may overlap, because every step can be repeated. */
     private boolean isChosen(MetadataImage image, int hash) {
         List<Integer> able = image.tiers().reachedBy().stream()
-                .filter(id -> image.liveBroker(id).isPresent())
+                .filter(id -> image.liveBroker(id).isPresent() && image.tiers().serves(id))
                 .sorted()
                 .toList();
         return !able.isEmpty() && able.get(Math.floorMod(hash, able.size())) == host.nodeId();
