@@ -5,6 +5,8 @@ import java.util.List;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.EndTxnRequestData;
+import org.apache.kafka.common.message.EndTxnResponseData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
@@ -33,6 +35,17 @@ final class KafkaFaults {
      */
     static boolean hasCutATransaction(Side kafka, TopicPartition partition, long start) {
         return end(kafka, partition, IsolationLevel.READ_COMMITTED) <= start;
+    }
+
+    /** Kafka answers a commit that comes after its transaction's abort with an error that ends a Streams application (KAFKA-20785). */
+    static void allowLateCommit(Response<?> kafka, Response<?> ottla) {
+        if (kafka.request() instanceof EndTxnRequestData request
+                && request.committed()
+                && kafka.errors().contains(Errors.INVALID_TXN_STATE)
+                && ottla.data() instanceof EndTxnResponseData answer
+                && answer.errorCode() == Errors.PRODUCER_FENCED.code()) {
+            answer.setErrorCode(Errors.INVALID_TXN_STATE.code());
+        }
     }
 
     private static long end(Side kafka, TopicPartition partition, IsolationLevel isolation) {

@@ -41,6 +41,7 @@ record Twin(Side kafka, Side ottla, long startMs) {
     /** Compares two responses and returns Kafka's. */
     <R extends ApiMessage> R same(String topic, Both<Response<R>> responses) {
         Response<R> expected = responses.kafka();
+        KafkaFaults.allowLateCommit(expected, responses.ottla());
         Difference.check(
                 "the response in version " + expected.version() + " to " + expected.request(),
                 expected.lines(kafka.names(), topic),

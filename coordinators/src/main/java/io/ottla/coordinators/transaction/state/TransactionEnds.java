@@ -62,9 +62,11 @@ final class TransactionEnds {
             StoredTransaction current, TransactionCommand.End end, boolean again, boolean sameEnd, Moment now) {
         boolean repeated = again || !end.bumpsEpoch();
         if (repeated) {
+            // A commit with the epoch from before an abort has lost a race with the time-out. Streams recovers from
+            // being fenced (KAFKA-20785).
             return sameEnd
                     ? Outcome.answer(end.reply(), InitResult.of(current.producerId(), current.epoch()))
-                    : failed(end, Errors.INVALID_TXN_STATE);
+                    : failed(end, again && end.commit() ? Errors.PRODUCER_FENCED : Errors.INVALID_TXN_STATE);
         }
         return withoutTransaction(current, end, false, now);
     }

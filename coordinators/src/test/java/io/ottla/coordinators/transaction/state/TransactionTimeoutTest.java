@@ -63,7 +63,7 @@ class TransactionTimeoutTest {
         assertThat(transaction.end(producer, false, true).error()).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
         transaction.writeMarkers();
 
-        assertThat(transaction.end(producer, true, true).error()).isEqualTo(Errors.INVALID_TXN_STATE);
+        assertThat(transaction.end(producer, true, true).error()).isEqualTo(Errors.PRODUCER_FENCED);
         assertThat(transaction.addByBroker(producer, ORDERS)).isEqualTo(Errors.PRODUCER_FENCED);
         InitResult next = transaction.end(producer, false, true);
 
