@@ -22,6 +22,7 @@ public final class BrokerConnection {
     private final Node node;
     private final Executor replies;
     private final Queue<Unsent> unsent = new ArrayDeque<>();
+    private boolean begun;
     private @Nullable KafkaException failure;
 
     private record Unsent(
@@ -70,6 +71,7 @@ public final class BrokerConnection {
             refuseUnsent(failure);
             return;
         }
+        begun = true;
         long nowMs = Time.SYSTEM.milliseconds();
         while (!client.connectionFailed(node) && client.ready(node, nowMs) && !unsent.isEmpty()) {
             Unsent next = unsent.remove();
@@ -98,11 +100,16 @@ public final class BrokerConnection {
     private void end(KafkaException cause) {
         if (failure == null) {
             failure = cause;
-            // The first call fails the requests in flight, and the second forgets the connection.
-            client.disconnect(node.idString());
-            client.close(node.idString());
+            if (begun) {
+                client.disconnect(node.idString());
+            }
             refuseUnsent(cause);
         }
+    }
+
+    /** Only a poll after its end, because the selector may still report it in that poll. */
+    void forget() {
+        client.close(node.idString());
     }
 
     private void refuseUnsent(KafkaException cause) {

@@ -95,9 +95,13 @@ public final class BrokerConnections implements AutoCloseable {
     /** Sends, waits at most so long for something to happen, and runs the replies. */
     public void poll(long timeoutMs) {
         open.forEach(BrokerConnection::flush);
+        List<BrokerConnection> ended = open.stream()
+                .filter(connection -> connection.failure().isPresent())
+                .toList();
         client.poll(replies.isEmpty() ? timeoutMs : 0, Time.SYSTEM.milliseconds());
         open.forEach(BrokerConnection::flush);
-        open.removeIf(connection -> connection.failure().isPresent());
+        ended.forEach(BrokerConnection::forget);
+        open.removeAll(ended);
         while (!replies.isEmpty()) {
             replies.remove().run();
         }
