@@ -117,6 +117,10 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: '{{ $value }} partitions of share groups on {{ $labels.instance }} stand still; ottla cluster health says why'}
+      - alert: OttlaDroppedJobs
+        expr: sum by (job, consumergroup, topic, cause) (increase(ottla_queue_jobs_dropped_total{job="ottla"}[10m])) > 0
+        labels: {severity: warning}
+        annotations: {summary: 'The share group {{ $labels.consumergroup }} has dropped jobs of {{ $labels.topic }}: {{ $labels.cause }}'}
       - alert: OttlaUnreadyStreamsGroup
         expr: ottla_warnings{job="ottla",kind="unready_streams_group"} > 0
         for: 2m

@@ -24,5 +24,6 @@ module.exports = async function watchQueue(tab) {
     await lease();
     await tab.page.locator('.figures div', { hasText: /^Held[1-9]/ }).waitFor({ timeout: 10_000 });
   });
+  await tab.page.locator('.figures div', { hasText: /^Dropped0/ }).waitFor();
   await capture(tab, 'queue');
 };

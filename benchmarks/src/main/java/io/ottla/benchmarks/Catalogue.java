@@ -21,6 +21,7 @@ import io.ottla.benchmarks.growth.Growth;
 import io.ottla.benchmarks.growth.MetadataScale;
 import io.ottla.benchmarks.growth.Scale;
 import io.ottla.benchmarks.mirror.MirrorBench;
+import io.ottla.benchmarks.rest.HttpQueues;
 import io.ottla.benchmarks.rest.RestBench;
 import io.ottla.benchmarks.rig.Refusal;
 import io.ottla.benchmarks.streams.StreamsBench;
@@ -61,6 +62,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("growth-metadata", MetadataScale::measure);
         ALL.put("scale", Scale::measure);
         ALL.put("rest", RestBench::measure);
+        ALL.put("http-queues", HttpQueues::measure);
         ALL.put("connect", ConnectBench::measure);
         ALL.put("mirror", MirrorBench::measure);
         ALL.put("streams", StreamsBench::speed);

@@ -10,6 +10,8 @@ public final class GroupDefaults {
     private static final Set<String> ONLY_GROUPS = Set.of(
             "errors.deadletterqueue.copy.record.enable",
             "errors.deadletterqueue.topic.name",
+            "ottla.share.backoff.max.ms",
+            "ottla.share.backoff.ms",
             "share.auto.offset.reset",
             "share.isolation.level",
             "share.renew.acknowledge.enable");

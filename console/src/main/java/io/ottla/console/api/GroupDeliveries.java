@@ -1,12 +1,14 @@
 package io.ottla.console.api;
 
 import io.ottla.clients.admin.DeadLetterTopic;
+import io.ottla.clients.admin.QueueCounts;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.metrics.ShareStats;
 import java.util.List;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /** How a share group's partitions stand at their leaders, and its dead-letter topic. */
@@ -15,11 +17,13 @@ record GroupDeliveries(Backend backend) {
      * Lists the partitions that members use or that owe dead letters.
      *
      * @param incomplete whether a node did not answer, so that partitions may be missing
+     * @param jobs of every partition; none if the group's coordinator does not answer
      */
     record Deliveries(
             String clusterId,
             List<ShareStats.Partition> data,
             boolean incomplete,
+            List<QueueCounts.Partition> jobs,
             @Nullable DeadLetterTopic deadLetters) {}
 
     Endpoint endpoint() {
@@ -44,7 +48,18 @@ record GroupDeliveries(Backend backend) {
                 backend.node().facts().nodes().stream()
                         .anyMatch(node ->
                                 node.up() && node.hasBroker() && !sample.nodes().containsKey(node.id())),
+                jobs(call, group),
                 backend.withAdmin(call, admin -> DeadLetterTopic.of(admin, group))
                         .orElse(null));
+    }
+
+    private List<QueueCounts.Partition> jobs(Call call, String group) {
+        try {
+            return QueueCounts.read(backend.node().clients().as(call.caller()), "ottla-console", group).stream()
+                    .filter(one -> Backend.sees(call, one.topic()))
+                    .toList();
+        } catch (RetriableException unavailable) {
+            return List.of();
+        }
     }
 }

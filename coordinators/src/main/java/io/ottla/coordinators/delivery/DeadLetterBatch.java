@@ -179,6 +179,9 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                     bare || record instanceof OversizedRecord
                             ? cause + " The record is too large to be copied."
                             : cause));
+            if (!standing.reason().isEmpty()) {
+                headers.add(header("reason", standing.reason()));
+            }
             ByteBuffer key = record == null ? null : Utils.wrapNullable(record.key());
             ByteBuffer value = record == null ? null : Utils.wrapNullable(record.value());
             return new SimpleRecord(

@@ -41,7 +41,10 @@ final class DeadLetterSender {
         retryAtMs = Long.MAX_VALUE;
         List<Run> failed = partition.failed();
         String topic = rules.deadLetterTopic();
-        if (failed.isEmpty() || topic.isEmpty()) {
+        // A letter in the topic that it came from would be delivered, fail and be written again without end.
+        if (failed.isEmpty()
+                || topic.isEmpty()
+                || topic.equals(handle.replica.id().topic())) {
             partition.buried(failed, partition.loads(), nowMs);
             stall = Optional.empty();
             return;

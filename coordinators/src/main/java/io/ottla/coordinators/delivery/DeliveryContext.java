@@ -8,8 +8,10 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.share.ShareStates;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** What the share partitions of a node have in common. */
 record DeliveryContext(
@@ -27,14 +29,25 @@ record DeliveryContext(
 
     /** The rules of a group, as they are at each call. */
     Supplier<DeliveryRules> rules(String group) {
-        Supplier<DeliveryRules> with = new SettingsOfGroup<>(
-                group, node.settings(), node.metadata(), (broker, own) -> read(broker, own, true));
-        Supplier<DeliveryRules> without = new SettingsOfGroup<>(
-                group, node.settings(), node.metadata(), (broker, own) -> read(broker, own, false));
-        return () -> Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? with.get() : without.get();
+        // By whether the cluster has dead letters, and whether it is at level 4.
+        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 4)
+                .<Supplier<DeliveryRules>>mapToObj(bits -> new SettingsOfGroup<>(
+                        group,
+                        node.settings(),
+                        node.metadata(),
+                        (broker, own) -> read(broker, own, bits % 2 == 1, bits >= 2)))
+                .toList();
+        return () -> variants.get(
+                        (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? 1 : 0) + (isAtLevel4() ? 2 : 0))
+                .get();
     }
 
-    private static DeliveryRules read(BrokerSettings broker, Map<String, String> own, boolean deadLetters) {
+    boolean isAtLevel4() {
+        return Feature.OTTLA_VERSION.level(node.metadata().image()) >= DeliveryRules.LEVEL;
+    }
+
+    private static DeliveryRules read(
+            BrokerSettings broker, Map<String, String> own, boolean deadLetters, boolean atLevel4) {
         return new DeliveryRules(
                 GroupSettings.getInt("share.record.lock.duration.ms", own, broker),
                 GroupSettings.getInt("share.delivery.count.limit", own, broker),
@@ -43,6 +56,9 @@ record DeliveryContext(
                 GroupSettings.getBoolean("share.renew.acknowledge.enable", own, broker),
                 GroupSettings.getString("share.auto.offset.reset", own, broker),
                 deadLetters ? GroupSettings.getString("errors.deadletterqueue.topic.name", own, broker) : "",
-                GroupSettings.getBoolean("errors.deadletterqueue.copy.record.enable", own, broker));
+                GroupSettings.getBoolean("errors.deadletterqueue.copy.record.enable", own, broker),
+                GroupSettings.getInt("ottla.share.backoff.ms", own, broker),
+                GroupSettings.getInt("ottla.share.backoff.max.ms", own, broker),
+                atLevel4);
     }
 }

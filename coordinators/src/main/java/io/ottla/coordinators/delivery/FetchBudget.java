@@ -7,11 +7,11 @@ import io.ottla.coordinators.delivery.state.Demand;
  *
  * @param minBytes less than this is not worth an answer yet
  * @param first whether the fetch has nothing yet, so that it takes a batch of any size
+ * @param cut whether the member wants its records without the rest of their batches
  */
-public record FetchBudget(Demand demand, int minBytes, int maxBytes, boolean first) {
+public record FetchBudget(Demand demand, int minBytes, int maxBytes, boolean first, boolean cut) {
     FetchBudget after(int records, int bytes) {
-        return new FetchBudget(
-                new Demand(demand.member(), demand.maxRecords() - records, demand.exact()), 0, maxBytes - bytes, false);
+        return new FetchBudget(demand.after(records), 0, maxBytes - bytes, false, cut);
     }
 
     boolean isUsedUp() {

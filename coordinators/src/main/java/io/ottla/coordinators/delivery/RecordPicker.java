@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /** Fills a fetch from the log of one share partition. It waits for the disk. */
@@ -25,6 +27,7 @@ final class RecordPicker {
     private static final String BY_DURATION = "by_duration:";
 
     private final SharePartitionId id;
+    private final TopicPartition name;
     private final SharePartition partition;
     private final ShareCounters counters;
     private final Runnable wake;
@@ -41,9 +44,11 @@ final class RecordPicker {
     }
 
     /** {@code wake} is called, on any thread, when records may have arrived from tiered storage. */
-    RecordPicker(SharePartitionId id, SharePartition partition, ShareCounters counters, Runnable wake) {
+    RecordPicker(
+            SharePartitionId id, TopicPartition name, SharePartition partition, ShareCounters counters, Runnable wake) {
         this.wake = wake;
         this.id = id;
+        this.name = name;
         this.partition = partition;
         this.counters = counters;
     }
@@ -72,12 +77,17 @@ final class RecordPicker {
         return rules.committedOnly() ? log.lastStableOffset() : log.highWatermark();
     }
 
+    /** Whether a fetch waits for records from tiered storage. */
+    boolean isLoading() {
+        return awaitedLoad != null && !awaitedLoad.toCompletableFuture().isDone();
+    }
+
     Result fill(ShareFetch fetch, FetchBudget budget, LogView log, DeliveryRules rules) {
         long end = readableEnd(log, rules);
         partition.logStartsAt(log.logStartOffset(), Uptime.ms());
         Optional<Selection> found = partition.select(budget.demand(), end);
         if (found.isEmpty()) {
-            return budget.demand().maxRecords() > 0 ? Result.EXHAUSTED : Result.DONE;
+            return budget.demand().maxRecords() > 0 && !budget.demand().busy() ? Result.EXHAUSTED : Result.DONE;
         }
         Selection selection = found.get();
         if (!budget.first()) {
@@ -117,10 +127,17 @@ final class RecordPicker {
             return partition.skip(selection, Uptime.ms()) ? Result.AGAIN : Result.DONE;
         }
         pick.trim();
+        MemoryRecords cut =
+                budget.cut() ? CutBatches.of(name, pick.slice, selection).orElse(null) : null;
         boolean taken = fetch.take(
                 budget,
                 selection.isSuspect(),
-                () -> new Delivered(id, Errors.NONE, pick.handOver(), partition.acquire(selection, Uptime.ms())));
+                () -> new Delivered(
+                        id,
+                        Errors.NONE,
+                        cut == null ? pick.handOver() : null,
+                        cut,
+                        partition.acquire(selection, Uptime.ms())));
         partition.skip(selection, Uptime.ms());
         counters.add(ShareCounters.Event.DELIVERED_RECORD, taken ? selection.size() : 0);
         return taken ? Result.DONE : Result.AGAIN;

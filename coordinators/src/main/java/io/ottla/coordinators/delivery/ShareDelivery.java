@@ -6,7 +6,12 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.node.extension.CoordinationContext;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.delivery.state.LeaseAnswer;
+import io.ottla.coordinators.delivery.state.LeaseCall;
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -14,9 +19,12 @@ import io.ottla.limits.Shares;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 
 /** The way to a node's share sessions, share partitions and share coordinators. Thread-safe. */
 public final class ShareDelivery implements WarningSource {
@@ -26,6 +34,7 @@ public final class ShareDelivery implements WarningSource {
     final SharePartitions partitions;
     private final DeliveryContext context;
     private final RemoteShares remote;
+    private final QueueDescriptions descriptions;
     private final PartitionRegistry replicas;
     private final Map<Key, ShareSession> sessions = new ConcurrentHashMap<>();
     private final NamedCounters topicCounters = new NamedCounters();
@@ -45,6 +54,7 @@ public final class ShareDelivery implements WarningSource {
                 new NamedCounters(),
                 node.clock().forStamps());
         this.partitions = new SharePartitions(context);
+        this.descriptions = new QueueDescriptions(node, states, partitions);
     }
 
     /** A new session of a member, in the place of its earlier one; empty if the principal has its share of {@code group.share.max.share.sessions}. */
@@ -82,23 +92,75 @@ public final class ShareDelivery implements WarningSource {
         counters().add(ShareCounters.Event.SESSION_EVICTION, 1);
     }
 
-    private void remindLeader(SharePartitionId id) {
-        Optional<PartitionImage> partition =
-                topicOf(id).flatMap(topic -> topic.partition(id.partition())).filter(PartitionImage::hasLeader);
-        if (partition.isPresent() && partition.get().leader() != context.node().nodeId()) {
-            remote.remind(partition.get().leader(), id);
-        } else {
-            resume(id);
-        }
+    /** The answers to calls on leases. They hold only without an error. */
+    public record Leased(Errors error, List<LeaseAnswer> answers) {}
+
+    /** Whether share partitions hold leases, and tell their figures. */
+    public boolean isAtLevel4() {
+        return context.isAtLevel4();
     }
 
-    /** Has a share partition write the dead letters that it owes, without any member. Does nothing unless this node leads it. */
+    /** Decides calls on the leases of a replica that leads. They need no session. The answer comes when they are stored. */
+    public void lease(
+            String principal,
+            SharePartitionId id,
+            PartitionHandle replica,
+            String member,
+            List<LeaseCall> calls,
+            Reply<Leased> reply) {
+        partitions
+                .take(id, replica, principal)
+                .ifPresentOrElse(
+                        handle -> handle.tell(new SharePartitionActor.Lease(member, calls, leased -> {
+                            handle.leave(NO_MEMBER);
+                            reply.complete(leased);
+                        })),
+                        () -> reply.complete(new Leased(Errors.NOT_LEADER_OR_FOLLOWER, List.of())));
+    }
+
+    /**
+     * Has the leader count a share partition's records. Empty below level 4, if it cannot, and before the group has begun there.
+     *
+     * @param added whether it has no state yet, and will begin at its first record
+     */
+    public CompletionStage<Optional<QueueFigures>> figures(SharePartitionId id, boolean added) {
+        return otherLeader(id)
+                .filter(leader -> isAtLevel4())
+                .map(leader -> remote.figures(leader, id, added))
+                .orElseGet(() -> figuresHere(id, added));
+    }
+
+    /** The same, if this node leads it. */
+    public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added) {
+        return replicaOf(id)
+                .filter(replica -> isAtLevel4())
+                .map(replica -> descriptions.of(id, replica, added))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    }
+
+    private void remindLeader(SharePartitionId id) {
+        otherLeader(id).ifPresentOrElse(leader -> remote.remind(leader, id), () -> resume(id));
+    }
+
+    private Optional<Integer> otherLeader(SharePartitionId id) {
+        return topicOf(id)
+                .flatMap(topic -> topic.partition(id.partition()))
+                .filter(PartitionImage::hasLeader)
+                .map(PartitionImage::leader)
+                .filter(leader -> leader != context.node().nodeId());
+    }
+
+    /** Has a share partition write its dead letters and watch its leases, without any member. Does nothing unless this node leads it. */
     public void resume(SharePartitionId id) {
-        topicOf(id)
-                .map(topic -> replicas.find(new TopicPartition(topic.name(), id.partition())))
-                .filter(replica -> replica.id().topicId().equals(id.topicId()))
+        replicaOf(id)
                 .flatMap(replica -> partitions.take(id, replica, SharePartitions.NODE))
                 .ifPresent(handle -> handle.confirm(receipt -> handle.leave(NO_MEMBER)));
+    }
+
+    private Optional<PartitionHandle> replicaOf(SharePartitionId id) {
+        return topicOf(id)
+                .map(topic -> replicas.find(new TopicPartition(topic.name(), id.partition())))
+                .filter(replica -> replica.id().topicId().equals(id.topicId()));
     }
 
     private Optional<TopicImage> topicOf(SharePartitionId id) {

@@ -5,7 +5,6 @@ import io.ottla.coordinators.delivery.state.Acquired;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ public final class ShareFetch {
         expired = true;
         boolean choosy = left.minBytes() > 1;
         if (choosy) {
-            budget = new FetchBudget(left.demand(), 0, left.maxBytes(), left.first());
+            budget = new FetchBudget(left.demand(), 0, left.maxBytes(), left.first(), left.cut());
         }
         if (waiting) {
             waiting = false;
@@ -76,8 +75,7 @@ public final class ShareFetch {
         Delivered delivered = acquisition.get();
         results.add(delivered);
         budget = seen.after(
-                delivered.acquired().stream().mapToInt(Acquired::size).sum(),
-                Objects.requireNonNull(delivered.records()).length());
+                delivered.acquired().stream().mapToInt(Acquired::size).sum(), delivered.bytes());
         if (waiting || alone) {
             finish();
         }

@@ -14,15 +14,23 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.DeliveryTally;
+import io.ottla.coordinators.delivery.state.Emptiness;
+import io.ottla.coordinators.delivery.state.LeaseAnswer;
+import io.ottla.coordinators.delivery.state.LeaseCall;
 import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
+import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -30,7 +38,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one {@link SharePartition} beside the partition's leader. It ends with the leader epoch, and stops when no session holds it. */
+/** Runs one {@link SharePartition} beside the partition's leader. It ends with the leader epoch, and stops when no session and no lease needs it. */
 final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartitionActor.class);
 
@@ -67,7 +75,13 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         this.rules = shared.rules(handle.id.group());
         this.partition = new SharePartition(handle.id, handle.leaderEpoch, new Surroundings(), startedMs);
         this.fetches = new WaitingFetches(
-                handle, new RecordPicker(handle.id, partition, shared.counters(), () -> handle.tell(Prompt.LOOK)));
+                handle,
+                new RecordPicker(
+                        handle.id,
+                        handle.replica.id().topicPartition(),
+                        partition,
+                        shared.counters(),
+                        () -> handle.tell(Prompt.LOOK)));
         this.letters = new DeadLetterSender(handle, partition, shared);
         ActorRef<Command> self = context.getSelf();
         this.listener = () -> {
@@ -90,6 +104,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
     record Visit(ShareFetch fetch, int index) implements Command {}
 
     record Acknowledge(String member, List<Acknowledgement> verdicts, Reply<Receipt> reply) implements Command {}
+
+    record Lease(String member, List<LeaseCall> calls, Reply<ShareDelivery.Leased> reply) implements Command {}
 
     record Confirm(Reply<Receipt> reply) implements Command {}
 
@@ -114,6 +130,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         return newReceiveBuilder()
                 .onMessage(Visit.class, this::onVisit)
                 .onMessage(Acknowledge.class, message -> step(nowMs -> acknowledge(message, nowMs)))
+                .onMessage(Lease.class, message -> step(nowMs -> lease(message, nowMs)))
                 .onMessage(Confirm.class, message -> step(nowMs -> partition.confirm(message.reply(), nowMs)))
                 .onMessage(Leave.class, message -> step(nowMs -> leave(message, nowMs)))
                 .onMessage(LettersAnswered.class, message -> step(nowMs -> letters.answered(message, nowMs)))
@@ -153,6 +170,34 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                     message.reply().complete(receipt);
                 },
                 nowMs);
+    }
+
+    private void lease(Lease message, long nowMs) {
+        if (partition.tally().isEmpty()) {
+            partition.confirm(
+                    loaded -> {
+                        if (loaded.error() == Errors.NONE) {
+                            handle.tell(message);
+                        } else {
+                            message.reply().complete(new ShareDelivery.Leased(loaded.error(), List.of()));
+                        }
+                    },
+                    nowMs);
+            return;
+        }
+        CompletableFuture<Receipt> stored = new CompletableFuture<>();
+        List<LeaseAnswer> answers = partition.lease(message.member(), message.calls(), stored::complete, nowMs);
+        for (int i = 0; i < answers.size(); i++) {
+            if (answers.get(i).status() == LeaseAnswer.Status.TAKEN) {
+                message.calls()
+                        .get(i)
+                        .kind()
+                        .verdict()
+                        .ifPresent(verdict -> shared.counters().add(verdict, 1));
+            }
+        }
+        var unused = stored.thenAccept(
+                receipt -> message.reply().complete(new ShareDelivery.Leased(receipt.error(), answers)));
     }
 
     private void leave(Leave leave, long nowMs) {
@@ -219,12 +264,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
             partition.end(Errors.UNKNOWN_SERVER_ERROR);
         }
         boolean ended = partition.ending() != Errors.NONE;
-        handle.show(new SharePartitionHandle.Shown(
-                partition.tally(),
-                letters.written(),
-                partition.stall().or(letters::stall).or(fetches::stall),
-                partition.stall().isPresent() || (letters.stall().isPresent() && partition.isFull()),
-                ended));
+        show(ended, nowMs);
         if (ended) {
             handle.replica.unlisten(listener);
             fetches.refuseAll(partition.ending());
@@ -232,6 +272,27 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         return sessionsLeft > 0 && partition.isSettled() && registry.forgetIfUnused(handle, sessionsLeft)
                 ? stop()
                 : this;
+    }
+
+    private void show(boolean ended, long nowMs) {
+        Optional<DeliveryTally> tally = partition.tally();
+        PartitionView view = handle.view();
+        boolean behindLimit = view != null
+                && tally.filter(counted -> counted.endOffset() < view.log().highWatermark())
+                        .isPresent()
+                && partition.isFull();
+        boolean behindTransaction = view != null
+                && view.log().lastStableOffset() < view.log().highWatermark()
+                && rules.get().committedOnly();
+        Optional<Stall> atLimit = tally.flatMap(counted -> fetches.atLimit(counted, behindLimit, nowMs));
+        handle.show(new SharePartitionHandle.Shown(
+                tally,
+                letters.written(),
+                partition.stall().or(letters::stall).or(fetches::stall).or(() -> atLimit),
+                partition.stall().isPresent() || (letters.stall().isPresent() && partition.isFull()),
+                tally.map(counted -> fetches.emptiness(counted, behindLimit, behindTransaction))
+                        .orElse(Emptiness.NO_RECORDS),
+                ended));
     }
 
     private Behavior<Command> stop() {
@@ -271,6 +332,16 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         @Override
         public long resetOffset() {
             return resetOffset;
+        }
+
+        @Override
+        public long wallMs() {
+            return shared.clock().millis();
+        }
+
+        @Override
+        public long draw() {
+            return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.Acknowledgement;
 import io.ottla.coordinators.delivery.state.DeliveryTally;
+import io.ottla.coordinators.delivery.state.Emptiness;
 import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -31,11 +32,16 @@ public final class SharePartitionHandle {
     long taken;
 
     private volatile @Nullable ActorRef<SharePartitionActor.Command> actor;
-    private volatile Shown shown = new Shown(Optional.empty(), 0, Optional.empty(), false, false);
+    private volatile Shown shown = new Shown(Optional.empty(), 0, Optional.empty(), false, Emptiness.NO_RECORDS, false);
 
     /** What the actor last published. With {@code blocked}, the stall keeps it from delivering. */
     record Shown(
-            Optional<DeliveryTally> tally, long deadLetters, Optional<Stall> stall, boolean blocked, boolean ended) {}
+            Optional<DeliveryTally> tally,
+            long deadLetters,
+            Optional<Stall> stall,
+            boolean blocked,
+            Emptiness emptiness,
+            boolean ended) {}
 
     SharePartitionHandle(SharePartitionId id, PartitionHandle replica, int leaderEpoch, String payer) {
         this.id = id;
@@ -60,6 +66,16 @@ public final class SharePartitionHandle {
         return now.stall()
                 .filter(stall -> now.blocked() && Uptime.ms() - stall.sinceMs() >= STALLED_AFTER_MS)
                 .map(Stall::reason);
+    }
+
+    /** Why a fetch gets nothing. */
+    public Emptiness emptiness() {
+        return shown.emptiness();
+    }
+
+    /** How many records members hold. */
+    long locked() {
+        return shown.tally().map(tally -> tally.held() - tally.leased()).orElse(0L);
     }
 
     /** A session gives the handle back. Its member loses what it holds. */

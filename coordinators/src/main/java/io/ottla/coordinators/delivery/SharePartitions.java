@@ -63,6 +63,12 @@ final class SharePartitions {
         return true;
     }
 
+    /** How many of a share partition's records members hold. */
+    long locked(SharePartitionId id) {
+        SharePartitionHandle handle = handles.get(id);
+        return handle == null || !handle.lasts() ? 0 : handle.locked();
+    }
+
     boolean has(SharePartitionId id) {
         return handles.containsKey(id);
     }

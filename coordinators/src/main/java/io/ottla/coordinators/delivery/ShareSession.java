@@ -145,6 +145,11 @@ public final class ShareSession {
         return rules.get().lockMs();
     }
 
+    /** The group's settings now. */
+    public DeliveryRules rules() {
+        return rules.get();
+    }
+
     /** Runs a task when the session ends, or at once if it has ended. */
     public synchronized void whenEnded(Runnable task) {
         if (ended) {

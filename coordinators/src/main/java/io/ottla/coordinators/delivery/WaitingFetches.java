@@ -2,6 +2,8 @@ package io.ottla.coordinators.delivery;
 
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.DeliveryTally;
+import io.ottla.coordinators.delivery.state.Emptiness;
 import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
@@ -20,6 +22,9 @@ final class WaitingFetches {
     /** After so many attempts, the actor's other messages get their turn. */
     private static final int MAX_ATTEMPTS = 16;
 
+    /** A partition at its limit is stalled when it has finished no record for so long. */
+    private static final long FULL_FOR_MS = 60_000;
+
     private final SharePartitionHandle handle;
     private final RecordPicker picker;
 
@@ -27,6 +32,8 @@ final class WaitingFetches {
     private final Map<String, ShareFetch> fetches = new LinkedHashMap<>();
 
     private Optional<Stall> stall = Optional.empty();
+    private long finished = -1;
+    private long movedAtMs;
 
     WaitingFetches(SharePartitionHandle handle, RecordPicker picker) {
         this.handle = handle;
@@ -98,5 +105,31 @@ final class WaitingFetches {
 
     Optional<Stall> stall() {
         return stall;
+    }
+
+    /** Why a fetch gets nothing now. */
+    Emptiness emptiness(DeliveryTally tally, boolean behindLimit, boolean behindTransaction) {
+        if (behindLimit) {
+            return Emptiness.LIMIT;
+        } else if (picker.isLoading()) {
+            return Emptiness.LOADING;
+        } else if (behindTransaction) {
+            return Emptiness.OPEN_TRANSACTION;
+        }
+        return tally.delayed() > 0 ? Emptiness.DELAYED : tally.held() > 0 ? Emptiness.HELD : Emptiness.NO_RECORDS;
+    }
+
+    /** The stall of a partition whose limit has kept new records back for a while. */
+    Optional<Stall> atLimit(DeliveryTally tally, boolean behindLimit, long nowMs) {
+        if (!behindLimit || finished != tally.startOffset() + tally.complete()) {
+            finished = tally.startOffset() + tally.complete();
+            movedAtMs = nowMs;
+        }
+        return nowMs - movedAtMs < FULL_FOR_MS
+                ? Optional.empty()
+                : Optional.of(new Stall(
+                        "new records wait behind its limit of records in flight: " + tally.held() + " are held and "
+                                + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset(),
+                        movedAtMs));
     }
 }

@@ -1,10 +1,12 @@
 package io.ottla.coordinators.share;
 
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
@@ -16,8 +18,11 @@ public interface RemoteShares {
     /** Asks a node's share coordinator. A node that cannot be reached counts as COORDINATOR_NOT_AVAILABLE. */
     void call(int node, StateRequest request, Reply<StateAnswer> reply);
 
-    /** Tells a partition's leader that the group owes dead letters there. Nothing is answered; the caller repeats it. */
+    /** Tells a partition's leader that the group owes dead letters or has leases there. Nothing is answered; the caller repeats it. */
     void remind(int node, SharePartitionId id);
+
+    /** Has a partition's leader count the group's records, from level 4. Empty if it cannot. */
+    CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added);
 
     /** Appends dead letters to a partition that the node leads, with {@code acks=all}. */
     void produce(int node, TopicPartition partition, MemoryRecords records, Reply<Errors> reply);

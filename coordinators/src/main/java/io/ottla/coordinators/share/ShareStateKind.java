@@ -10,7 +10,6 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.ShareState;
 import io.ottla.coordinators.share.state.StateCommand;
-import io.ottla.coordinators.share.state.StateRecord;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -63,18 +62,18 @@ record ShareStateKind(
 
     @Override
     public byte[] key(CoordinatorRecord record) {
-        return StateRecordCodec.key((StateRecord) record);
+        return StateRecordCodec.key(record);
     }
 
     @Override
     public byte @Nullable [] value(CoordinatorRecord record) {
-        return StateRecordCodec.value((StateRecord) record);
+        return StateRecordCodec.value(record);
     }
 
     @Override
     public Optional<CoordinatorRecord> read(
             ByteBuffer key, @Nullable ByteBuffer value, Optional<TransactionalProducer> transaction) {
-        return StateRecordCodec.read(key, value).map(record -> record);
+        return StateRecordCodec.read(key, value);
     }
 
     @Override

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.ClusterClients;
 import io.ottla.integration.rest.RestClient.Answer;
 import io.ottla.testkit.OttlaCluster;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** A topic and a share group of the same name, as workers reach them through the nodes of a cluster. */
@@ -59,6 +62,17 @@ final class QueueCalls {
     void produce(String... values) {
         for (String value : values) {
             nodes.send(name, null, value);
+        }
+    }
+
+    /** Writes r0, r1 and so on in compressed batches, as a producer with a backlog does. */
+    void produceNumbered(int count, int partitions) {
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer("test", Map.of("linger.ms", 50, "compression.type", "lz4"))) {
+            for (int i = 0; i < count; i++) {
+                producer.send(
+                        new ProducerRecord<>(name, i % partitions, null, ("r" + i).getBytes(StandardCharsets.UTF_8)));
+            }
         }
     }
 
@@ -113,5 +127,24 @@ final class QueueCalls {
     static String delivery(JsonNode record) {
         return record.at("/value/data").asText() + " "
                 + record.path("delivery_count").asInt();
+    }
+
+    /** The reason that an empty answer gives. */
+    String whyEmpty(int node) {
+        Answer answer = at(node).get(records + "?timeout_ms=0");
+        assertThat(answer.json().path("data")).as(answer.raw().body()).isEmpty();
+        return answer.json().path("empty_reason").asText(answer.raw().body());
+    }
+
+    JsonNode describe(int node) {
+        Answer answer = at(node).get(group + "/topics/" + name);
+        assertThat(answer.status()).as(answer.raw().body()).isEqualTo(200);
+        return answer.json();
+    }
+
+    static void assertRefused(Answer answer, int code, String words) {
+        assertThat(answer.errorCode()).as(answer.raw().body()).isEqualTo(code);
+        assertThat(answer.status()).isEqualTo(code < 1_000 ? code : code / 100);
+        assertThat(answer.json().path("message").asText()).contains(words);
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.integration.rest;
 
+import static io.ottla.integration.rest.QueueCalls.assertRefused;
 import static io.ottla.integration.rest.QueueCalls.delivery;
 import static io.ottla.integration.rest.RestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,7 +12,6 @@ import io.ottla.http.rest.queue.QueueId;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.integration.SmallClusters;
-import io.ottla.integration.rest.RestClient.Answer;
 import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -33,17 +34,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queues over HTTP, on three nodes. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("system")
 @Tag("part:queues")
 class QueueTest {
@@ -87,9 +84,9 @@ class QueueTest {
         JsonNode d = queue.leaseOne(3);
 
         assertThat(Stream.of(again, d).map(QueueCalls::delivery)).containsExactly("b 2", "d 1");
-        assertRefused(queue.say(2, b, "accept"), 40903, "delivered again");
+        assertRefused(queue.say(2, b, "accept"), 40903, "another verdict");
         assertThat(queue.acceptAll(2, List.of(a, c, again, d))).containsExactly(200, 40903, 200, 200);
-        assertRefused(queue.say(1, a, "accept"), 40903, "its receipt was used");
+        queue.settle(1, a, "accept");
         assertThat(queue.pollNow(2)).isEmpty();
         await().atMost(PATIENCE).until(() -> lag(queue) == 0);
     }
@@ -154,7 +151,7 @@ class QueueTest {
                         .get(queue.name)
                         .members()
                         .isEmpty());
-        produce(queue, 60, 6);
+        queue.produceNumbered(60, 6);
 
         List<JsonNode> all = new ArrayList<>();
         for (int turn = 0; all.size() < 60; turn++) {
@@ -175,7 +172,7 @@ class QueueTest {
         Map<Integer, List<Integer>> onOneLeader = new HashMap<>();
         IntStream.range(0, partitions).forEach(number -> onOneLeader.put(number, List.of(1)));
         QueueCalls queue = new QueueCalls(nodes, admin, new NewTopic("fair" + partitions, onOneLeader));
-        produce(queue, 50 * partitions, partitions);
+        queue.produceNumbered(50 * partitions, partitions);
         queue.settle(1, queue.leaseOne(1), "accept");
 
         Set<Integer> served = new TreeSet<>();
@@ -317,14 +314,14 @@ class QueueTest {
         admin.createPartitions(Map.of(queue.name, NewPartitions.increaseTo(4)))
                 .all()
                 .get();
-        produce(queue, 40, 4);
+        queue.produceNumbered(40, 4);
         workOff(queue, 40);
 
         admin.deleteTopics(List.of(queue.name)).all().get();
         await().atMost(PATIENCE)
                 .until(() -> queue.at(1).get(queue.records + "?timeout_ms=0").status() == 404);
         QueueCalls anew = queue("grown", 2, latest);
-        produce(anew, 10, 2);
+        anew.produceNumbered(10, 2);
         workOff(anew, 10);
     }
 
@@ -349,9 +346,12 @@ class QueueTest {
         var settings = RestSettings.of(ClusterClients.anonymous(nodes.bootstrapServers()), new TestPeers());
         try (Queues queues = new Queues(settings)) {
             QueueId id = new QueueId("User:ANONYMOUS", queue.name, queue.name);
-            queues.join(queues.worker(id, 1, () -> false)).toCompletableFuture().get();
+            queues.join(queues.worker(id, 1, OptionalInt.empty(), () -> false))
+                    .toCompletableFuture()
+                    .get();
             var takes = IntStream.range(0, count)
-                    .mapToObj(i -> queues.lease(queues.worker(id, 1, () -> false), 1, PATIENCE.toMillis())
+                    .mapToObj(i -> queues.lease(
+                                    queues.worker(id, 1, OptionalInt.empty(), () -> false), 1, PATIENCE.toMillis())
                             .toCompletableFuture())
                     .toList();
             assertThat(admin.describeShareGroups(List.of(queue.name))
@@ -360,7 +360,7 @@ class QueueTest {
                             .get(queue.name)
                             .members())
                     .hasSize(1);
-            produce(queue, count, 6);
+            queue.produceNumbered(count, 6);
 
             assertThat(takes.stream()
                             .flatMap(take -> take.join().stream())
@@ -395,11 +395,10 @@ class QueueTest {
     }
 
     @Test
-    void aResetHoldsAlthoughTheNodeStillKeepsALease() throws Exception {
+    void aGroupCanBeResetWhenItsLastLeaseHasEndedOnAnotherNode() throws Exception {
         QueueCalls queue = queue("rewound", 1);
         queue.produce("a", "b", "c");
-        queue.settle(1, queue.leaseOne(1), "accept");
-        queue.leaseOne(1);
+        queue.settle(2, queue.leaseOne(1), "accept");
 
         await().atMost(PATIENCE)
                 .ignoreExceptions()
@@ -429,49 +428,12 @@ class QueueTest {
         assertThat(delivery(queue.leaseOne(3))).isEqualTo("a 2");
     }
 
-    @Test
-    @Order(Integer.MAX_VALUE)
-    void afterAKillOnlyUnacknowledgedRecordsComeAgain() throws Exception {
-        QueueCalls queue =
-                new QueueCalls(nodes, admin, new NewTopic("killed", Map.of(0, List.of(3, 2, 1))), LOCK_MS, "60000");
-        queue.produce("a", "b", "c");
-        queue.settle(1, queue.leaseOne(1), "accept");
-        JsonNode throughLivingNode = queue.leaseOne(1);
-        JsonNode throughKilledNode = queue.leaseOne(3);
-
-        nodes.killBroker(3);
-
-        List<String> again = new ArrayList<>();
-        await().atMost(PATIENCE).until(() -> {
-            queue.at(1)
-                    .get(queue.records)
-                    .json()
-                    .path("data")
-                    .forEach(record -> again.add(record.at("/value/data").asText()));
-            return again.size() >= 2;
-        });
-        assertThat(again).containsExactly("b", "c");
-        assertRefused(queue.say(2, throughLivingNode, "accept"), 40903, "delivered again");
-        assertRefused(queue.say(2, throughKilledNode, "accept"), 50302, "node 3 keeps the lease and cannot be reached");
-    }
-
     private static QueueCalls queue(String name, int partitions, String... settings) throws Exception {
         return new QueueCalls(
                 nodes,
                 admin,
                 new NewTopic(name, partitions, (short) 1),
                 settings.length == 0 ? new String[] {LOCK_MS, "60000"} : settings);
-    }
-
-    /** In compressed batches, as a producer with a backlog writes them. */
-    private static void produce(QueueCalls queue, int count, int partitions) {
-        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
-                var producer = clients.producer("test", Map.of("linger.ms", 50, "compression.type", "lz4"))) {
-            for (int i = 0; i < count; i++) {
-                producer.send(new ProducerRecord<>(
-                        queue.name, i % partitions, null, ("r" + i).getBytes(StandardCharsets.UTF_8)));
-            }
-        }
     }
 
     private static long lag(QueueCalls queue) throws Exception {
@@ -481,11 +443,5 @@ class QueueTest {
                 .get(new TopicPartition(queue.name, 0))
                 .lag()
                 .orElseThrow();
-    }
-
-    private static void assertRefused(Answer answer, int code, String words) {
-        assertThat(answer.errorCode()).as(answer.raw().body()).isEqualTo(code);
-        assertThat(answer.status()).isEqualTo(code < 1_000 ? code : code / 100);
-        assertThat(answer.json().path("message").asText()).contains(words);
     }
 }

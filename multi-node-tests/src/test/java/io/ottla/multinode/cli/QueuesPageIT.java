@@ -47,7 +47,7 @@ class QueuesPageIT {
                 .output();
 
         assertThat(blocks(page, "text"))
-                .hasSize(3)
+                .hasSize(4)
                 .allSatisfy(shown -> assertThat(output).contains(shown));
         assertThat(output)
                 .contains(

@@ -28,7 +28,7 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
 
     private static final String ACTS_ON_PARTS = Form.of(
             "power-off-all",
-            "kill,pause,replace-disk,kill@controller,kill-all,power-off-all,stop-store,cut-store,elect-uncleanly");
+            "kill,roll,pause,replace-disk,kill@controller,kill-all,power-off-all,stop-store,cut-store,elect-uncleanly");
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */

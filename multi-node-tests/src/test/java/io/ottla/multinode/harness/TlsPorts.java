@@ -3,7 +3,9 @@ package io.ottla.multinode.harness;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
@@ -33,10 +35,19 @@ public final class TlsPorts {
         return settings(address).isEmpty() ? new Socket() : sockets(address).createSocket();
     }
 
+    /** What a client of this port needs; empty for plaintext. */
+    public static Optional<SSLContext> of(String address) {
+        return settings(address).isEmpty() ? Optional.empty() : Optional.of(context(address));
+    }
+
     static SSLSocketFactory sockets(String address) {
+        return context(address).getSocketFactory();
+    }
+
+    private static SSLContext context(String address) {
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(settings(address)));
-            return factory.sslContext().getSocketFactory();
+            return factory.sslContext();
         }
     }
 }

@@ -67,6 +67,7 @@ class AlertRulesIT {
                 kafka_server_replicamanager_underreplicatedpartitions{} 1+0x40
                 kafka_log_logmanager_offlinelogdirectorycount{} 1+0x40
                 kafka_consumergroup_lag_sum{consumergroup="zeta",topic="orders",} 10001+0x40
+                ottla_queue_jobs_dropped_total{consumergroup="zeta",topic="jobs",cause="rejected",} 0+1x40
                 ottla_disk_size_bytes{} 1000+0x40
                 ottla_disk_free_bytes{} 50+0x40
                 ottla_connect_stalled_seconds{} 61+0x40

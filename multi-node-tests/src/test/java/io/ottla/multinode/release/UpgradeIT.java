@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -52,7 +53,7 @@ class UpgradeIT {
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings(Version.FIRST_RELEASE))) {
             ReleaseData data = ReleaseData.write(cluster.node(1), 3);
             try (Workload workload = load(cluster)) {
-                Upgrade upgrade = new Upgrade(cluster, workload, Version.FIRST_RELEASE, 1);
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.FIRST_RELEASE, 1, node -> {});
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(2);
                 upgrade.raiseTo(3);
@@ -74,7 +75,7 @@ class UpgradeIT {
             SecurityData.write(cluster.node(1));
             LinkData link = LinkData.write(cluster.node(1), source.bootstrap());
             try (Workload workload = load(cluster)) {
-                Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, 2);
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.SECOND_RELEASE, 2, node -> {});
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(3);
                 upgrade.raiseTo(4);
@@ -103,8 +104,9 @@ class UpgradeIT {
             TierData tier = TierData.write(cluster.node(1), 3);
             PinData.write(cluster.node(1));
             QueueData.write(cluster.node(1), 3);
+            SteadyQueue queue = SteadyQueue.create(cluster.node(1), 3);
             try (Workload workload = load(cluster)) {
-                Upgrade upgrade = new Upgrade(cluster, workload, Version.THIRD_RELEASE, 3);
+                Upgrade upgrade = new Upgrade(cluster, workload, Version.THIRD_RELEASE, 3, queue::doOneJob);
                 upgrade.rollForthBackAndForth();
                 upgrade.raiseTo(4);
                 upgrade.assertTheReleaseIsRefused(3);
@@ -130,7 +132,12 @@ class UpgradeIT {
     }
 
     /** The steps of an operator, on a cluster that {@code release} began at {@code firstLevel}. */
-    private record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, int firstLevel) {
+    private record Upgrade(
+            ClusterOfProcesses cluster,
+            Workload workload,
+            Version release,
+            int firstLevel,
+            Consumer<OttlaProcess> afterStep) {
         void rollForthBackAndForth() {
             List<Integer> rolledBack = Form.of(List.of(1), List.of(1, 2, 3));
             workload.awaitProgress(RECORDS);
@@ -160,6 +167,7 @@ class UpgradeIT {
             assertThatThrownBy(() -> setLevel(level - 1, FeatureUpdate.UpgradeType.UNSAFE_DOWNGRADE))
                     .hasStackTraceContaining(LEVEL);
             workload.awaitProgress(RECORDS);
+            cluster.nodes().forEach(afterStep);
         }
 
         private String balancersPlan() {
@@ -205,6 +213,7 @@ class UpgradeIT {
             node.restart();
             cluster.awaitAgreement(1, 2, 3);
             workload.awaitProgress(RECORDS);
+            afterStep.accept(node);
         }
 
         private int level() {

@@ -3,6 +3,7 @@ package io.ottla.multinode.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import java.time.Duration;
@@ -34,14 +35,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * A writer and three workers of a share group with a dead-letter queue, on a topic of three partitions. It checks Q1 to Q4 of
- * {@code docs/invariants.md} by what the workers see.
+ * A writer and the workers of a share group with a dead-letter queue, on a topic of three partitions. Two workers use Java. Over HTTP one
+ * is quick, one has long jobs, one dies in each job, and one hangs. It checks Q1 to Q5 and G5 of {@code docs/invariants.md} by what they see.
  */
 public final class QueueWorkload implements Load {
     private static final int POISON_EVERY = 97;
     private static final int RETRY_EVERY = 13;
     private static final int ANSWERS_PER_STEP = 100;
     private static final int BACKLOG = 3_000;
+
+    /** Unlucky jobs meet the sick workers several times, and a fault may lose an answer. */
+    private static final int DELIVERY_LIMIT = 10;
+
+    private static final Duration SHORT_LEASE = Duration.ofSeconds(1);
+    private static final Duration LONG_LEASE = Duration.ofMinutes(30);
 
     private final String bootstrap;
     private final String topic;
@@ -53,6 +60,8 @@ public final class QueueWorkload implements Load {
     private final Set<Long> answered = ConcurrentHashMap.newKeySet();
     private final Set<String> deliveries = ConcurrentHashMap.newKeySet();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
+    private final Map<Long, JsonNode> longJobs = new ConcurrentHashMap<>();
+    private final HttpWorkers http;
     private volatile Set<Long> answeredBeforeFault = Set.of();
     private volatile boolean undisturbed = true;
     private volatile boolean writing = true;
@@ -72,6 +81,8 @@ public final class QueueWorkload implements Load {
         List<AlterConfigOp> settings = Map.of(
                         "share.auto.offset.reset",
                         "earliest",
+                        "share.delivery.count.limit",
+                        String.valueOf(DELIVERY_LIMIT),
                         "errors.deadletterqueue.topic.name",
                         letters(),
                         "errors.deadletterqueue.copy.record.enable",
@@ -88,7 +99,16 @@ public final class QueueWorkload implements Load {
         JavaClients.createTopic(bootstrap, new NewTopic(topic + "-witness", 3, (short) 3));
         cluster.awaitAllInSync(topic + "-witness");
         running.add(threads.submit(this::write));
-        IntStream.range(0, 3).forEach(worker -> running.add(threads.submit(this::work)));
+        IntStream.range(0, 2).forEach(worker -> running.add(threads.submit(this::work)));
+        http = new HttpWorkers(cluster, JavaClients.get(admin.describeCluster().clusterId()), topic);
+        running.add(repeat(this::workOverHttp));
+        running.add(repeat(this::renewLongJobs));
+        running.add(repeat(() -> http.lease(1, SHORT_LEASE).forEach(this::begin)));
+        running.add(repeat(() -> http.hang(SHORT_LEASE, this::begin)));
+        await("three long jobs").atMost(ClusterOfProcesses.WITHIN).until(() -> {
+            http.lease(3 - longJobs.size(), LONG_LEASE).forEach(job -> longJobs.put(begin(job), job));
+            return longJobs.size() == 3;
+        });
     }
 
     /** The topic of the dead letters. */
@@ -116,6 +136,59 @@ public final class QueueWorkload implements Load {
         }
     }
 
+    private interface Turn {
+        void take() throws InterruptedException;
+    }
+
+    /** The sick workers pause between their turns, and stop with the writer, so that they do not get every delivery of a job. */
+    private Future<?> repeat(Turn turn) {
+        return threads.submit(() -> {
+            while (writing) {
+                turn.take();
+                LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            }
+            return null;
+        });
+    }
+
+    private long begin(JsonNode job) {
+        long number = job.at("/key/data").asLong(-1);
+        checkNoLongJob(number);
+        return number;
+    }
+
+    private void checkNoLongJob(long number) {
+        if (longJobs.containsKey(number)) {
+            violations.add("Q5: the long job " + number + " was begun twice");
+        }
+    }
+
+    private void workOverHttp() throws InterruptedException {
+        Set<Long> settled = answeredBeforeFault;
+        for (JsonNode job : http.lease(10, Duration.ofSeconds(10))) {
+            long number = job.at("/key/data").asLong();
+            AcknowledgeType verdict = judge(number, job.path("delivery_count").asInt(), settled);
+            String call = verdict == AcknowledgeType.RELEASE ? "release?delay_ms=100" : verdict.toString();
+            if (http.say(job, call, () -> working).path("error_code").asInt() == 200
+                    && verdict != AcknowledgeType.RELEASE) {
+                answered.add(number);
+            }
+        }
+    }
+
+    private void renewLongJobs() throws InterruptedException {
+        for (JsonNode job : longJobs.values()) {
+            tell(job, "renew");
+        }
+    }
+
+    private void tell(JsonNode longJob, String verdict) throws InterruptedException {
+        JsonNode answer = http.say(longJob, verdict, () -> working);
+        if (answer.has("message") && working) {
+            violations.add("Q5: the long job " + longJob.at("/key/data") + " has lost its lease: " + answer);
+        }
+    }
+
     private void work() {
         Map<String, Object> settings =
                 Map.of("group.id", topic, "share.acknowledgement.mode", "explicit", "request.timeout.ms", 5_000);
@@ -125,7 +198,8 @@ public final class QueueWorkload implements Load {
                 Set<Long> settled = answeredBeforeFault;
                 Map<Integer, List<Long>> finished = new HashMap<>();
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
-                    AcknowledgeType verdict = judge(record, settled);
+                    AcknowledgeType verdict = judge(
+                            Long.parseLong(record.key()), record.deliveryCount().orElseThrow(), settled);
                     consumer.acknowledge(record, verdict);
                     if (verdict != AcknowledgeType.RELEASE) {
                         finished.computeIfAbsent(record.partition(), unused -> new ArrayList<>())
@@ -141,9 +215,8 @@ public final class QueueWorkload implements Load {
         }
     }
 
-    private AcknowledgeType judge(ConsumerRecord<String, String> record, Set<Long> settled) {
-        long number = Long.parseLong(record.key());
-        int count = record.deliveryCount().orElseThrow();
+    private AcknowledgeType judge(long number, int count, Set<Long> settled) {
+        checkNoLongJob(number);
         if (undisturbed && !deliveries.add(number + "/" + count)) {
             violations.add("Q1: two members got delivery " + count + " of record " + number);
         }
@@ -178,6 +251,13 @@ public final class QueueWorkload implements Load {
     public void finish() {
         writing = false;
         JavaClients.get(running.get(0));
+        running.subList(3, running.size()).forEach(JavaClients::get);
+        JavaClients.get(threads.submit(() -> {
+            for (JsonNode job : longJobs.values()) {
+                tell(job, "accept");
+            }
+            return accepted.addAll(longJobs.keySet());
+        }));
         Map<TopicPartition, Long> ends = JavaClients.ends(bootstrap, topic);
         await("Q3: the start offsets reach the ends")
                 .atMost(ClusterOfProcesses.WITHIN)
@@ -187,7 +267,10 @@ public final class QueueWorkload implements Load {
                 .map(letter -> Long.valueOf(letter.key()))
                 .collect(Collectors.toSet());
         assertThat(violations).isEmpty();
-        assertThat(dead).isNotEmpty();
+        assertThat(dead)
+                .as("G5: no healthy job is dropped")
+                .isNotEmpty()
+                .allMatch(number -> number % POISON_EVERY == 0);
         assertThat(written.stream().filter(number -> !accepted.contains(number) && !dead.contains(number)))
                 .as("Q4: neither accepted nor a dead letter")
                 .isEmpty();

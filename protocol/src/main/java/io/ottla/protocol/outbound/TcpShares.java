@@ -2,6 +2,7 @@ package io.ottla.protocol.outbound;
 
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.ShareSession;
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -10,8 +11,10 @@ import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import io.ottla.protocol.outbound.connection.WireCodec;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
@@ -46,6 +49,9 @@ final class TcpShares implements RemoteShares {
 
     /** A dead-letter queue that lacks replicas must not hold up acknowledgements. */
     private static final int LETTER_LANE = 1;
+
+    /** Figures wait for a state and for a disk. */
+    private static final int FIGURES_LANE = 2;
 
     private static final int PRODUCE_TIMEOUT_MS = 10_000;
 
@@ -108,7 +114,10 @@ final class TcpShares implements RemoteShares {
                 .setLeaderEpoch(state.leaderEpoch())
                 .setStartOffset(state.startOffset())
                 .setDeliveryCompleteCount(state.completeCount());
-        state.batches()
+        if (state.revision().isOrdered()) {
+            ShareTags.put(partition, state);
+        }
+        (state.revision().isOrdered() ? List.<StateBatch>of() : state.batches())
                 .forEach(batch -> partition
                         .stateBatches()
                         .add(new WriteShareGroupStateRequestData.StateBatch()
@@ -126,6 +135,9 @@ final class TcpShares implements RemoteShares {
         var partition = new ReadShareGroupStateRequestData.PartitionData()
                 .setPartition(read.id().partition())
                 .setLeaderEpoch(read.leaderEpoch());
+        ShareTags.put(
+                partition,
+                ByteBuffer.allocate(Long.BYTES).putLong(read.writer()).array());
         var topic = new ReadShareGroupStateRequestData.ReadStateData()
                 .setTopicId(read.id().topicId())
                 .setPartitions(List.of(partition));
@@ -144,7 +156,9 @@ final class TcpShares implements RemoteShares {
                         batch.deliveryCount()))
                 .toList();
         return found.errorCode() == Errors.NONE.code()
-                ? StateAnswer.of(new StoredState(found.stateEpoch(), leaderEpoch, found.startOffset(), batches))
+                ? StateAnswer.of(ShareTags.state(found)
+                        .orElseGet(
+                                () -> new StoredState(found.stateEpoch(), leaderEpoch, found.startOffset(), batches)))
                 : only(found.errorCode());
     }
 
@@ -183,13 +197,26 @@ final class TcpShares implements RemoteShares {
         var found = response.results().get(0).partitions().get(0);
         return new StateAnswer(
                 Errors.forCode(found.errorCode()),
-                new StoredState(found.stateEpoch(), found.leaderEpoch(), found.startOffset(), List.of()),
+                ShareTags.state(found)
+                        .orElseGet(() -> new StoredState(
+                                found.stateEpoch(), found.leaderEpoch(), found.startOffset(), List.of())),
                 found.deliveryCompleteCount());
     }
 
-    /** Kafka has no such request, so it is an acknowledgement of nothing by no member. */
     @Override
     public void remind(int node, SharePartitionId id) {
+        CompletionStage<?> unused = nodes.ask(node, STATE_LANE, ACKNOWLEDGE, naming(id));
+    }
+
+    @Override
+    public CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added) {
+        return nodes.ask(node, FIGURES_LANE, ACKNOWLEDGE, ShareTags.put(naming(id), ShareTags.FIGURES, (byte)
+                        (added ? 1 : 0)))
+                .handle((response, failure) -> failure == null ? ShareTags.figures(response) : Optional.empty());
+    }
+
+    /** Kafka has no request to a share partition, so it is an acknowledgement of nothing by no member. */
+    private static ShareAcknowledgeRequestData naming(SharePartitionId id) {
         var topic = new ShareAcknowledgeRequestData.AcknowledgeTopic().setTopicId(id.topicId());
         topic.partitions()
                 .add(new ShareAcknowledgeRequestData.AcknowledgePartition().setPartitionIndex(id.partition()));
@@ -198,7 +225,7 @@ final class TcpShares implements RemoteShares {
                 .setMemberId(null)
                 .setShareSessionEpoch(ShareSession.OPEN);
         request.topics().add(topic);
-        CompletionStage<?> unused = nodes.ask(node, STATE_LANE, ACKNOWLEDGE, request);
+        return request;
     }
 
     @Override

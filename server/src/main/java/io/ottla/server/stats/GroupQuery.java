@@ -1,5 +1,6 @@
 package io.ottla.server.stats;
 
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.group.state.ConsumerGroupCommand;
 import io.ottla.coordinators.group.state.FetchedOffsets;
 import io.ottla.coordinators.group.state.GroupCommand;
@@ -29,8 +30,13 @@ import org.apache.kafka.common.protocol.Errors;
  * @param members empty if the group has gone
  */
 record GroupQuery(String group, CompletionStage<OptionalInt> members, CompletionStage<List<Position>> positions) {
-    /** A committed offset or a share group's start offset, and how many records from there on are done with. */
-    record Position(String group, TopicPartition partition, long offset, long finished) {}
+    /** A committed offset or a share group's start offset, and how many records from there on are done with. A queue's leader may know better. */
+    record Position(
+            String group,
+            TopicPartition partition,
+            long offset,
+            long finished,
+            CompletionStage<Optional<QueueFigures>> figures) {}
 
     /** Asks, and does not wait. */
     static GroupQuery start(Broker broker, GroupListing listing) {
@@ -41,7 +47,7 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
             return new GroupQuery(
                     group,
                     described.thenApply(found -> size(found.refusal().isEmpty(), found.members())),
-                    described.thenCompose(found -> startOffsets(broker, group, found.initialized())));
+                    described.thenCompose(found -> startOffsets(broker, group, found)));
         }
         CompletableFuture<FetchedOffsets> offsets = new CompletableFuture<>();
         broker.groups().tell(new GroupCommand.FetchOffsets(group, Optional.empty(), false, offsets::complete));
@@ -68,7 +74,11 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                 members,
                 offsets.thenApply(fetched -> fetched.offsets().entrySet().stream()
                         .map(commit -> new Position(
-                                group, commit.getKey(), commit.getValue().offset(), 0))
+                                group,
+                                commit.getKey(),
+                                commit.getValue().offset(),
+                                0,
+                                CompletableFuture.completedFuture(Optional.empty())))
                         .toList()));
     }
 
@@ -77,7 +87,11 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
     }
 
     /** None unless all share coordinators answer, because a partial sum of lags would look like progress. */
-    private static CompletionStage<List<Position>> startOffsets(Broker broker, String group, PartitionSet initialized) {
+    private static CompletionStage<List<Position>> startOffsets(
+            Broker broker, String group, ShareGroupDescription description) {
+        PartitionSet added = broker.shares().isAtLevel4() ? description.added() : PartitionSet.EMPTY;
+        PartitionSet initialized = description.initialized().plus(added);
+        List<CompletionStage<Optional<QueueFigures>>> figures = new ArrayList<>();
         List<TopicPartition> partitions = new ArrayList<>();
         List<StateRequest> requests = new ArrayList<>();
         for (Uuid id : initialized.topics()) {
@@ -85,6 +99,8 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                 for (int number : initialized.partitions(id)) {
                     partitions.add(new TopicPartition(topic, number));
                     requests.add(new StateRequest.Summarize(new SharePartitionId(group, id, number)));
+                    figures.add(broker.shares()
+                            .figures(new SharePartitionId(group, id, number), added.contains(id, number)));
                 }
             });
         }
@@ -97,8 +113,19 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                                 .mapToObj(i -> new Position(
                                         group,
                                         partitions.get(i),
-                                        answers.get(i).state().startOffset(),
-                                        answers.get(i).completeCount()))
+                                        Math.max(
+                                                answers.get(i).state().startOffset(),
+                                                added.contains(
+                                                                requests.get(i)
+                                                                        .id()
+                                                                        .topicId(),
+                                                                partitions
+                                                                        .get(i)
+                                                                        .partition())
+                                                        ? 0
+                                                        : -1),
+                                        Math.max(0, answers.get(i).completeCount()),
+                                        figures.get(i)))
                                 .toList());
     }
 }

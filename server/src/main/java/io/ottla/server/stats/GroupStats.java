@@ -1,14 +1,17 @@
 package io.ottla.server.stats;
 
+import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.group.GroupList;
 import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.GroupPhase;
 import io.ottla.coordinators.group.state.consumer.ConsumerPhase;
+import io.ottla.coordinators.share.state.Drops;
 import io.ottla.protocol.Broker;
 import io.ottla.server.stats.GroupQuery.Position;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
 import io.ottla.web.metrics.BrokerStats.GroupOffset;
 import io.ottla.web.metrics.BrokerStats.Groups;
+import io.ottla.web.metrics.BrokerStats.Jobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +51,7 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
         }
         // Some clients commit -1 to say that they have no position, and a share group has none before its first fetch.
         commits.removeIf(commit -> commit.offset() < 0);
-        return new Groups(listed.map(this::countByState), members, withLag(commits));
+        return new Groups(listed.map(this::countByState), members, withLag(commits, deadline));
     }
 
     Optional<GroupCounts> counts() {
@@ -61,7 +64,7 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
         return deadline.await(list).map(GroupList::groups);
     }
 
-    private List<GroupOffset> withLag(List<Position> commits) {
+    private List<GroupOffset> withLag(List<Position> commits, Deadline deadline) {
         Map<TopicPartition, Long> ends =
                 highWatermarks.read(commits.stream().map(Position::partition).toList());
         List<GroupOffset> offsets = new ArrayList<>();
@@ -71,10 +74,33 @@ record GroupStats(Broker broker, HighWatermarks highWatermarks) {
             OptionalLong lag = end == null
                     ? OptionalLong.empty()
                     : OptionalLong.of(Math.max(0, end - commit.offset() - commit.finished()));
-            offsets.add(
-                    new GroupOffset(commit.group(), partition.topic(), partition.partition(), commit.offset(), lag));
+            Optional<QueueFigures> figures = deadline.await(commit.figures()).flatMap(found -> found);
+            offsets.add(new GroupOffset(
+                    commit.group(),
+                    partition.topic(),
+                    partition.partition(),
+                    commit.offset(),
+                    figures.map(found -> OptionalLong.of(found.lag())).orElse(lag),
+                    figures.map(GroupStats::jobs)));
         }
         return offsets;
+    }
+
+    private static Jobs jobs(QueueFigures figures) {
+        long ageMs = figures.oldestOffset() < 0 ? 0 : figures.oldestAgeMs();
+        Drops drops = figures.drops();
+        return new Jobs(
+                figures.waiting(),
+                figures.held(),
+                figures.delayed(),
+                ageMs < 0 ? OptionalLong.empty() : OptionalLong.of(ageMs),
+                Map.of(
+                        "rejected",
+                        drops.rejected(),
+                        "delivery_limit",
+                        drops.exhausted(),
+                        "retention",
+                        drops.removed()));
     }
 
     /** In the consumer protocol, Assigning counts as PreparingRebalance and Reconciling as CompletingRebalance. */

@@ -63,9 +63,13 @@ class GroupKindsTest {
     @Test
     void aShareGroupShowsHeldRecordsAStallAndDeadLetters() throws Exception {
         fill("jobs", 5);
-        run(
-                0,
-                "setting set --group workers share.auto.offset.reset=earliest share.record.lock.duration.ms=60s errors.deadletterqueue.topic.name=dlq.jobs");
+        assertThat(run(0, "setting set --group workers errors.deadletterqueue.topic.name=jobs-dead"))
+                .contains("jobs-dead does not begin with 'dlq.'");
+        assertThat(
+                        run(
+                                0,
+                                "setting set --group workers share.auto.offset.reset=earliest share.record.lock.duration.ms=60s errors.deadletterqueue.topic.name=dlq.jobs"))
+                .contains("dlq.jobs does not exist");
         List<String> receipts = lease("workers", "jobs", 3);
         say("workers", receipts.get(1), "accept");
 
@@ -91,7 +95,10 @@ class GroupKindsTest {
 
         run(0, "topic create dlq.jobs --config errors.deadletterqueue.group.enable=true");
         soon().untilAsserted(() -> assertThat(describe("workers"))
-                .contains("Dead letters: dlq.jobs, 1 record")
+                .contains(
+                        "Dead letters: dlq.jobs, 1 record",
+                        "Jobs of jobs: 2 waiting, 1 held, 0 delayed, the oldest for",
+                        "dropped: 1 rejected")
                 .containsPattern("jobs +0 +2 +5 +3 +\\d +0 +1")
                 .doesNotContain("stalled"));
         assertThat(get("/metrics"))

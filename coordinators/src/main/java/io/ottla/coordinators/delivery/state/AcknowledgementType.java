@@ -31,10 +31,10 @@ public enum AcknowledgementType {
         return switch (this) {
             case GAP -> held.ended(DeliveryState.ARCHIVED);
             case ACCEPT -> held.ended(DeliveryState.ACKNOWLEDGED);
-            case RELEASE -> held.released(rules);
-            case REJECT -> held.rejectedBy(rules);
+            case RELEASE -> held.released(rules, nowMs);
+            case REJECT -> held.rejectedBy(rules, "");
             case UNUSED -> held.unused();
-            case RENEW -> held.renewed(nowMs + rules.lockMs());
+            case RENEW -> held.until(nowMs + rules.lockMs());
         };
     }
 }

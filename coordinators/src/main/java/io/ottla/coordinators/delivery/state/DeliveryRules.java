@@ -7,11 +7,13 @@ import io.ottla.coordinators.share.state.DeliveryState;
  *
  * @param lockMs how long a member holds a record
  * @param deliveryLimit after so many deliveries a record has failed
- * @param maxInFlight the most records between the start offset and the last delivered one
+ * @param maxInFlight the most unfinished records that are not delayed; below level 4, all from the start offset to the last delivered one
  * @param committedOnly whether open and aborted transactions are withheld
  * @param offsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and a duration
  * @param deadLetterTopic where failed records go; empty for nowhere
  * @param copiesRecords whether a dead letter has the record's key, value and headers
+ * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
+ * @param atLevel4 whether leases, delays and drops are stored, and finished records make room at once
  */
 public record DeliveryRules(
         int lockMs,
@@ -21,7 +23,34 @@ public record DeliveryRules(
         boolean mayRenew,
         String offsetReset,
         String deadLetterTopic,
-        boolean copiesRecords) {
+        boolean copiesRecords,
+        int backoffMs,
+        int maxBackoffMs,
+        boolean atLevel4) {
+    /** The level of ottla.version that {@link #atLevel4} stands for. */
+    public static final int LEVEL = 4;
+
+    /** While so many records of a partition are delayed, it delivers no new ones. */
+    static final int MAX_DELAYED = 10_000;
+
+    /** While so many are delayed, a worker cannot choose a delay. So its choices never stop the partition. */
+    static final int MAX_CHOSEN_DELAYS = 5_000;
+
+    /** No record is kept apart from others before it has failed so often. */
+    static final int FIRST_THROTTLED_COUNT = 2;
+
+    private static final int MOST_DOUBLINGS = 30;
+
+    /** Whether a record that has failed so often is delivered alone, for the last time. */
+    boolean isAloneAfter(int deliveries) {
+        return deliveries >= Math.max(FIRST_THROTTLED_COUNT, deliveryLimit - 1);
+    }
+
+    long backoffMsAfter(int deliveries) {
+        return Math.min(
+                Math.max(backoffMs, maxBackoffMs), (long) backoffMs << Math.min(MOST_DOUBLINGS, deliveries - 1));
+    }
+
     /** Where a record goes that has failed. */
     DeliveryState failedState() {
         return deadLetterTopic.isEmpty() ? DeliveryState.ARCHIVED : DeliveryState.ARCHIVING;

@@ -4,5 +4,21 @@ package io.ottla.coordinators.delivery.state;
  * What a fetch still wants.
  *
  * @param exact whether {@code maxRecords} is a limit; otherwise the last batch is delivered whole (KIP-1206)
+ * @param forLeases whether the member shows a record to no worker before it has a lease
+ * @param busy whether its workers hold other records, so that it takes none on its last delivery (G5)
  */
-public record Demand(String member, int maxRecords, boolean exact) {}
+public record Demand(String member, int maxRecords, boolean exact, boolean forLeases, boolean busy) {
+    /** The demand of a member that works on the records itself. */
+    public Demand(String member, int maxRecords, boolean exact) {
+        this(member, maxRecords, exact, false, false);
+    }
+
+    /** What is left of it after so many records. */
+    public Demand after(int records) {
+        return new Demand(member, maxRecords - records, exact, forLeases, busy);
+    }
+
+    boolean wants(Standing standing, DeliveryRules rules) {
+        return standing.isDue() && !(busy && rules.isAloneAfter(standing.deliveryCount()));
+    }
+}

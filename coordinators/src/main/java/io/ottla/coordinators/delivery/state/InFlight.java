@@ -1,8 +1,7 @@
 package io.ottla.coordinators.delivery.state;
 
 import io.ottla.coordinators.share.state.DeliveryState;
-import io.ottla.coordinators.share.state.StateBatch;
-import java.util.ArrayList;
+import io.ottla.coordinators.share.state.Drops;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,18 +20,31 @@ final class InFlight {
 
     private long start;
     private long end;
+    private Drops drops;
+    private long nextEndMs = Long.MAX_VALUE;
 
-    /** The records as they were stored. Whatever was held then is available. */
-    InFlight(long startOffset, List<StateBatch> batches) {
+    /** No record yet. */
+    InFlight(long startOffset, Drops drops) {
         this.start = startOffset;
         this.end = startOffset;
-        for (StateBatch batch : batches) {
-            int size = batch.state() == DeliveryState.AVAILABLE
-                    ? (int) Math.min(Integer.MAX_VALUE, batch.last() - batch.first() + 1)
-                    : 0;
-            DeliveryState state = batch.state() == DeliveryState.ACQUIRED ? DeliveryState.AVAILABLE : batch.state();
-            change(batch.first(), batch.last(), unused -> Standing.of(state, batch.deliveryCount(), size));
-        }
+        this.drops = drops;
+    }
+
+    Drops drops() {
+        return drops;
+    }
+
+    /** When a lock, a lease or a delay ends at the earliest, steady clock. */
+    long nextEndMs() {
+        return nextEndMs;
+    }
+
+    /** Where one record stands. */
+    Standing at(long offset) {
+        return overlapping(offset, offset).stream()
+                .findFirst()
+                .map(Run::standing)
+                .orElse(offset < start ? Standing.FINISHED : Standing.NEW);
     }
 
     long start() {
@@ -51,7 +63,7 @@ final class InFlight {
 
     /** The runs that overlap these offsets, in order and uncut; a view. */
     Collection<Run> overlapping(long first, long last) {
-        if (first >= end || last < start) {
+        if (runs.isEmpty() || first >= end || last < start) {
             return List.of();
         }
         return runs.subMap(runs.floorKey(Math.max(first, start)), true, last, true)
@@ -59,13 +71,13 @@ final class InFlight {
     }
 
     /** The first offset that may be delivered, if the log has it; -1 if there is no room for new records. */
-    long next(int maxInFlight) {
+    long next(DeliveryRules rules, Predicate<Standing> wanted) {
         for (Run run : runs.values()) {
-            if (run.state() == DeliveryState.AVAILABLE) {
+            if (wanted.test(run.standing())) {
                 return run.first();
             }
         }
-        return end - start < maxInFlight ? end : -1;
+        return DeliveryTally.of(this).room(rules) > 0 ? end : -1;
     }
 
     /** Changes the standing of these offsets. Those below the start offset are ignored, and those beyond the end are new. */
@@ -81,19 +93,65 @@ final class InFlight {
         splitAt(from);
         splitAt(last + 1);
         runs.subMap(from, true, last, true)
-                .replaceAll((offset, run) -> new Run(run.first(), run.last(), change.apply(run.standing())));
+                .replaceAll((offset, run) -> new Run(run.first(), run.last(), noted(change.apply(run.standing()))));
         join(from, last + 1);
         while (!runs.isEmpty() && runs.firstEntry().getValue().state().isFinal()) {
             start = runs.pollFirstEntry().getValue().last() + 1;
         }
     }
 
-    /** Changes every record that passes the test, and returns how many did. */
-    long changeAll(Predicate<Standing> which, UnaryOperator<Standing> change) {
+    private Standing noted(Standing standing) {
+        nextEndMs = standing.untilMs() == 0 ? nextEndMs : Math.min(nextEndMs, standing.untilMs());
+        return standing.state().isFinal() ? Standing.FINISHED : standing;
+    }
+
+    /** Ends or prolongs the deliveries of these offsets, and counts the records that fail by that. */
+    void settle(long first, long last, UnaryOperator<Standing> change) {
+        for (Run run : overlapping(first, last)) {
+            Standing next = change.apply(run.standing());
+            if (next.state() == DeliveryState.ARCHIVING || next.state() == DeliveryState.ARCHIVED) {
+                long size = run.within(first, last).size();
+                drops = drops.plus(next.rejected() ? new Drops(size, 0, 0) : new Drops(0, size, 0));
+            }
+        }
+        change(first, last, change);
+    }
+
+    /** Settles every record that passes the test, and returns the runs as they were. */
+    List<Run> settleAll(Predicate<Standing> which, UnaryOperator<Standing> change) {
         List<Run> found =
                 runs.values().stream().filter(run -> which.test(run.standing())).toList();
-        found.forEach(run -> change(run.first(), run.last(), change));
-        return found.stream().mapToLong(Run::size).sum();
+        found.forEach(run -> settle(run.first(), run.last(), change));
+        return found;
+    }
+
+    /** Ends the locks, leases and delays that are over. Returns the runs that were held. */
+    List<Run> expire(DeliveryRules rules, long nowMs) {
+        Predicate<Standing> over = standing -> standing.untilMs() != 0 && standing.untilMs() <= nowMs;
+        settleAll(over.and(Standing::isDelayed), standing -> standing.until(0));
+        List<Run> held = settleAll(over, standing -> standing.abandoned(rules, nowMs));
+        nextEndMs = Long.MAX_VALUE;
+        runs.values().forEach(run -> noted(run.standing()));
+        return held;
+    }
+
+    /** Archives what the log has lost, and returns whether there was any. A lease runs on, and a failed record still gets its dead letter. */
+    boolean removeBelow(long offset) {
+        Predicate<Standing> open = standing -> !standing.isLeased()
+                && (standing.state() == DeliveryState.AVAILABLE || standing.state() == DeliveryState.ACQUIRED);
+        long waited = Math.max(0, offset - end);
+        boolean any = waited > 0;
+        for (Run run : overlapping(0, offset - 1)) {
+            any |= open.test(run.standing());
+            waited += run.state() == DeliveryState.AVAILABLE
+                    ? run.within(0, offset - 1).size()
+                    : 0;
+        }
+        if (any) {
+            drops = drops.plus(new Drops(0, 0, waited));
+            change(0, offset - 1, standing -> open.test(standing) ? Standing.FINISHED : standing);
+        }
+        return any;
     }
 
     private void splitAt(long offset) {
@@ -116,19 +174,5 @@ final class InFlight {
                 previous = run;
             }
         }
-    }
-
-    /** What a later leader needs. A record that is held is stored as it was before this delivery. */
-    List<StateBatch> toStore() {
-        List<StateBatch> batches = new ArrayList<>(runs.size());
-        for (Run run : runs.values()) {
-            boolean held = run.state() == DeliveryState.ACQUIRED;
-            int count = run.standing().deliveryCount() - (held ? 1 : 0);
-            DeliveryState state = held ? DeliveryState.AVAILABLE : run.state();
-            if (state != DeliveryState.AVAILABLE || count > 0) {
-                batches.add(new StateBatch(run.first(), run.last(), state, count));
-            }
-        }
-        return batches;
     }
 }

@@ -1,7 +1,8 @@
 package io.ottla.coordinators.delivery.state;
 
-import io.ottla.coordinators.share.state.DeliveryState;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -11,8 +12,6 @@ import java.util.List;
 public final class Selection {
     /** How far a whole batch may exceed the limit of records in flight. It bounds the stored state. */
     private static final int MAX_EXCESS = 10_000;
-
-    private static final int FIRST_THROTTLED_COUNT = 2;
 
     final Demand demand;
     final List<Run> chosen = new ArrayList<>();
@@ -25,6 +24,7 @@ public final class Selection {
     private long cursor;
     private long taken;
     private long limit;
+    private long room;
     private boolean throttled;
     private boolean full;
     private boolean accompanied;
@@ -35,6 +35,7 @@ public final class Selection {
         this.demand = demand;
         this.cursor = from;
         this.limit = demand.maxRecords();
+        this.room = DeliveryTally.of(records).room(rules);
     }
 
     /** The offset from which batches are to be offered. */
@@ -57,6 +58,14 @@ public final class Selection {
         return taken;
     }
 
+    /** Whether any of these offsets is chosen. */
+    public boolean hasChosen(long first, long last) {
+        int found = Collections.binarySearch(
+                chosen, new Run(first, first, Standing.NEW), Comparator.comparingLong(Run::last));
+        int index = found < 0 ? -found - 1 : found;
+        return index < chosen.size() && chosen.get(index).first() <= last;
+    }
+
     /** Whether it takes no more, however much the log has. */
     public boolean isFull() {
         return full || taken >= limit;
@@ -77,7 +86,7 @@ public final class Selection {
         cursor = lastOffset + 1;
         if (deliverable) {
             for (Run run : records.overlapping(first, lastOffset)) {
-                if (run.state() == DeliveryState.AVAILABLE && !full) {
+                if (demand.wants(run.standing(), rules) && !full) {
                     take(run.within(first, lastOffset));
                 }
             }
@@ -95,9 +104,9 @@ public final class Selection {
     /** From half the delivery limit on, records come apart from others and in shrinking numbers, so that a poison record ends up alone. */
     private void take(Run run) {
         int count = run.standing().deliveryCount();
-        int threshold = Math.max(FIRST_THROTTLED_COUNT, (rules.deliveryLimit() + 1) / 2);
+        int threshold = Math.max(DeliveryRules.FIRST_THROTTLED_COUNT, (rules.deliveryLimit() + 1) / 2);
         boolean suspect = count >= threshold;
-        boolean lastChance = suspect && count >= rules.deliveryLimit() - 1;
+        boolean lastChance = rules.isAloneAfter(count);
         if ((suspect && accompanied) || (taken > 0 && (suspect != throttled || lastChance))) {
             full = true;
             return;
@@ -114,13 +123,17 @@ public final class Selection {
         if (first > last || full) {
             return;
         }
-        long room = records.start() + rules.maxInFlight() - first;
+        if (!rules.atLevel4()) {
+            room = records.start() + rules.maxInFlight() - first;
+        }
         if (room <= 0 || throttled) {
             full = true;
         } else {
+            long before = taken;
             choose(
                     new Run(first, last, Standing.NEW),
                     demand.exact() ? Math.min(room, limit - taken) : room + MAX_EXCESS);
+            room -= taken - before;
         }
     }
 

@@ -2,8 +2,10 @@ package io.ottla.coordinators.delivery.state;
 
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.share.state.DeliveryState;
+import io.ottla.coordinators.share.state.Revision;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
+import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The delivery of one partition to one share group, during one leader epoch. Its invariants are Q1 to Q4 in {@code docs/invariants.md}.
  *
- * <p>A change takes effect in memory at once, and is answered when the share coordinator has stored it. Locks are never stored, so after
- * a failover whatever was held is available. After every call of a method, the host sends what {@link #takeCall} returns.
+ * <p>A change takes effect in memory at once, and is answered when the share coordinator has stored it. A member's lock is never stored, so
+ * after a failover its records are available. A lease is stored. After every call of a method, the host sends what {@link #takeCall} returns.
  */
 public final class SharePartition {
     private final SharePartitionId id;
@@ -30,11 +33,20 @@ public final class SharePartition {
     private @Nullable InFlight records;
     private int stateEpoch;
     private int loads;
+    private final Leases leases = new Leases();
+    private StoredRecords storedForm = new StoredRecords(0);
+
+    /** What the last write had, from level 4. */
+    private StoredState sent = StoredState.NONE;
+
+    private Revision revision = Revision.NONE;
+
+    /** The records whose failure the coordinator has stored. */
+    private List<StateBatch> storedFailures = List.of();
 
     /** Nothing is delivered before this change is stored. */
     private long firstChange;
 
-    private long nextExpiryMs = Long.MAX_VALUE;
     private Errors end = Errors.NONE;
 
     /** What a share partition needs from its surroundings. */
@@ -44,6 +56,12 @@ public final class SharePartition {
 
         /** Where a group without a start offset begins. */
         long resetOffset();
+
+        /** The wall clock, by which stored leases and delays end. */
+        long wallMs();
+
+        /** A random number above 0. */
+        long draw();
 
         /** Members have lost so many records, because their locks have expired. */
         default void locksExpired(long records) {}
@@ -64,7 +82,14 @@ public final class SharePartition {
         sync.refuseAll(Errors.NOT_LEADER_OR_FOLLOWER);
         sync = new StateSync();
         sync.changed(nowMs);
+        if (records != null) {
+            records.runs().stream()
+                    .filter(run -> run.standing().isLeased())
+                    .forEach(run -> leases.expired(run.standing().lease(), nowMs));
+        }
         records = null;
+        revision = new Revision(host.draw(), 0);
+        sent = StoredState.NONE;
         loads++;
     }
 
@@ -74,11 +99,24 @@ public final class SharePartition {
         if (version.isEmpty()) {
             return Optional.empty();
         }
+        boolean atLevel4 = host.rules().atLevel4();
         StateRequest request = records == null
-                ? new StateRequest.Read(id, leaderEpoch)
-                : new StateRequest.Write(
-                        id, new StoredState(stateEpoch, leaderEpoch, records.start(), records.toStore()));
+                ? new StateRequest.Read(id, leaderEpoch, atLevel4 ? revision.writer() : 0)
+                : new StateRequest.Write(id, toStore(records, atLevel4));
         return Optional.of(new StateCall(loads, version.getAsLong(), request));
+    }
+
+    /** A write that changes nothing keeps the last one's sequence, so that it costs no record. */
+    private StoredState toStore(InFlight inFlight, boolean atLevel4) {
+        List<StateBatch> batches = storedForm.batches(inFlight, atLevel4);
+        if (!atLevel4) {
+            return new StoredState(stateEpoch, leaderEpoch, inFlight.start(), batches);
+        }
+        if (sent.startOffset() != inFlight.start() || !sent.batches().equals(batches)) {
+            revision = new Revision(revision.writer(), revision.sequence() + 1);
+            sent = new StoredState(stateEpoch, leaderEpoch, inFlight.start(), batches, inFlight.drops(), revision);
+        }
+        return sent;
     }
 
     /** The share coordinator has answered. Answers may come late and in any order. */
@@ -91,6 +129,9 @@ public final class SharePartition {
             case NONE -> {
                 if (read) {
                     loaded(answer.state(), nowMs);
+                }
+                if (!sync.isStored(call.version())) {
+                    noteFailures(call.request() instanceof StateRequest.Write write ? write.state() : answer.state());
                 }
                 sync.succeeded(call.version(), nowMs);
             }
@@ -108,10 +149,17 @@ public final class SharePartition {
         }
     }
 
+    private void noteFailures(StoredState stored) {
+        storedFailures = stored.batches().stream()
+                .filter(batch -> batch.state() == DeliveryState.ARCHIVING)
+                .toList();
+    }
+
     /** A start offset that the reset policy chose is stored first. Otherwise the next leader would choose a later one, and skip records. */
     private void loaded(StoredState state, long nowMs) {
         boolean unset = state.startOffset() < 0;
-        records = new InFlight(unset ? host.resetOffset() : state.startOffset(), state.batches());
+        storedForm = new StoredRecords(host.wallMs() - nowMs);
+        records = storedForm.load(unset ? host.resetOffset() : state.startOffset(), state, host.rules(), nowMs);
         stateEpoch = state.stateEpoch();
         firstChange = unset ? sync.changed(nowMs) : 0;
         sync.holdAnswers();
@@ -154,7 +202,7 @@ public final class SharePartition {
             return Optional.empty();
         }
         DeliveryRules rules = host.rules();
-        long next = records.next(rules.maxInFlight());
+        long next = records.next(rules, standing -> demand.wants(standing, rules));
         return next < 0 || next >= readableEnd
                 ? Optional.empty()
                 : Optional.of(new Selection(records, rules, demand, next));
@@ -171,13 +219,10 @@ public final class SharePartition {
         List<Acquired> acquired = new ArrayList<>();
         for (Run run : selection.chosen) {
             inFlight.change(
-                    run.first(),
-                    run.last(),
-                    standing -> standing.acquired(selection.demand.member(), untilMs, together));
+                    run.first(), run.last(), standing -> standing.acquired(selection.demand, untilMs, together));
             append(
                     acquired,
                     new Acquired(run.first(), run.last(), run.standing().deliveryCount() + 1));
-            nextExpiryMs = Math.min(nextExpiryMs, untilMs);
         }
         host.acquired(selection.size());
         return acquired;
@@ -201,15 +246,10 @@ public final class SharePartition {
         return !selection.skipped.isEmpty();
     }
 
-    /** Archives what the log has lost. A failed record still gets its dead letter. */
+    /** Archives what the log has lost. */
     public void logStartsAt(long offset, long nowMs) {
-        if (records != null && offset > records.start()) {
-            Predicate<Standing> open = standing ->
-                    standing.state() == DeliveryState.AVAILABLE || standing.state() == DeliveryState.ACQUIRED;
-            if (offset > records.end()
-                    || records.overlapping(0, offset - 1).stream().anyMatch(run -> open.test(run.standing()))) {
-                archive(0, offset - 1, open, nowMs);
-            }
+        if (records != null && offset > records.start() && records.removeBelow(offset)) {
+            sync.changed(nowMs);
         }
     }
 
@@ -243,39 +283,54 @@ public final class SharePartition {
             return;
         }
         for (Acknowledgement one : verdicts) {
-            inFlight.change(one.first(), one.last(), standing -> one.verdict().applyTo(standing, rules, nowMs));
-            if (one.verdict() == AcknowledgementType.RENEW) {
-                nextExpiryMs = Math.min(nextExpiryMs, nowMs + rules.lockMs());
+            UnaryOperator<Standing> verdict = standing -> one.verdict().applyTo(standing, rules, nowMs);
+            if (one.verdict() == AcknowledgementType.GAP) {
+                inFlight.change(one.first(), one.last(), verdict);
             } else {
+                inFlight.settle(one.first(), one.last(), verdict);
+            }
+            if (one.verdict() != AcknowledgementType.RENEW) {
                 sync.changed(nowMs);
             }
         }
         await(reply, nowMs);
     }
 
-    /** Releases whatever a member holds, because its session has ended. */
-    public void release(String member, long nowMs) {
-        release(standing -> standing.isHeldBy(member), nowMs);
-    }
-
-    private long release(Predicate<Standing> which, long nowMs) {
-        DeliveryRules rules = host.rules();
-        long released = records == null ? 0 : records.changeAll(which, standing -> standing.released(rules));
-        if (released > 0) {
+    /**
+     * Decides calls on leases, each by itself. Its state must be loaded.
+     *
+     * @param member whose locks become leases
+     * @param stored told when the answers hold; they do not after an error
+     */
+    public List<LeaseAnswer> lease(String member, List<LeaseCall> calls, Reply<Receipt> stored, long nowMs) {
+        expireLocks(nowMs);
+        List<LeaseAnswer> answers = leases.decide(member, calls, Objects.requireNonNull(records), host.rules(), nowMs);
+        if (calls.stream().anyMatch(call -> call.kind() != LeaseCall.Kind.LOOK)) {
             sync.changed(nowMs);
         }
-        return released;
+        await(stored, nowMs);
+        return answers;
+    }
+
+    /** Releases whatever a member holds, because its session has ended. */
+    public void release(String member, long nowMs) {
+        DeliveryRules rules = host.rules();
+        if (records != null
+                && !records.settleAll(standing -> standing.isHeldBy(member), held -> held.abandoned(rules, nowMs))
+                        .isEmpty()) {
+            sync.changed(nowMs);
+        }
     }
 
     private void expireLocks(long nowMs) {
-        if (nowMs >= nextExpiryMs) {
-            host.locksExpired(release(
-                    standing -> standing.state() == DeliveryState.ACQUIRED && standing.lockedUntilMs() <= nowMs,
-                    nowMs));
-            nextExpiryMs = inState(DeliveryState.ACQUIRED)
-                    .mapToLong(run -> run.standing().lockedUntilMs())
-                    .min()
-                    .orElse(Long.MAX_VALUE);
+        if (records != null && nowMs >= records.nextEndMs()) {
+            for (Run run : records.expire(host.rules(), nowMs)) {
+                if (run.standing().isLeased()) {
+                    leases.expired(run.standing().lease(), nowMs);
+                }
+                host.locksExpired(run.size());
+                sync.changed(nowMs);
+            }
         }
     }
 
@@ -283,9 +338,20 @@ public final class SharePartition {
         return records == null ? Stream.empty() : records.runs().stream().filter(run -> run.state() == state);
     }
 
-    /** The records that wait for their dead letters, in order. */
+    /**
+     * The records that wait for their dead letters, in order. A failure that is not stored is left out: this leader may be deposed, and the
+     * next one may take the record's acceptance.
+     */
     public List<Run> failed() {
-        return inState(DeliveryState.ARCHIVING).toList();
+        List<Run> failed = new ArrayList<>();
+        for (StateBatch batch : storedFailures) {
+            for (Run run : records == null ? List.<Run>of() : records.overlapping(batch.first(), batch.last())) {
+                if (run.state() == DeliveryState.ARCHIVING) {
+                    failed.add(run.within(batch.first(), batch.last()));
+                }
+            }
+        }
+        return failed;
     }
 
     /** Archives failed records, because their dead letters are committed or the group has no dead-letter queue any more. */
@@ -303,23 +369,29 @@ public final class SharePartition {
 
     /** When {@link #onTime} has something to do at the earliest, steady clock. */
     public long nextDeadlineMs() {
-        return end == Errors.NONE ? Math.min(nextExpiryMs, sync.nextDeadlineMs()) : Long.MAX_VALUE;
+        long nextEndMs = records == null ? Long.MAX_VALUE : Math.min(records.nextEndMs(), leases.neededUntilMs());
+        return end == Errors.NONE ? Math.min(nextEndMs, sync.nextDeadlineMs()) : Long.MAX_VALUE;
     }
 
     /** Ends the locks and the waits that are over. */
     public void onTime(long nowMs) {
         expireLocks(nowMs);
+        leases.onTime(nowMs);
         sync.refuseLate(nowMs);
     }
 
-    /** Whether it may be forgotten: nothing is left to store, and no dead letter is owed. */
+    /** Whether it may be forgotten: nothing is left to store, no dead letter is owed, and no lease runs or has just expired. */
     public boolean isSettled() {
-        return records == null || (sync.isSettled() && failed().isEmpty());
+        return records == null
+                || (sync.isSettled()
+                        && inState(DeliveryState.ARCHIVING).findAny().isEmpty()
+                        && leases.neededUntilMs() == Long.MAX_VALUE
+                        && inState(DeliveryState.ACQUIRED).findAny().isEmpty());
     }
 
     /** Whether the limit of records in flight keeps it from delivering. */
     public boolean isFull() {
-        return records != null && records.next(host.rules().maxInFlight()) < 0;
+        return records != null && records.next(host.rules(), Standing::isDue) < 0;
     }
 
     /** Its records, counted; empty while its state is not loaded. */

@@ -6,42 +6,85 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * Where a record stands. Neighbours with equal standings form one {@link Run}.
  *
  * @param companions how many records were first delivered together with it; later deliveries get a shrinking part of that
- * @param holder the member that holds it; empty unless it is acquired
- * @param lockedUntilMs when the holder loses it, steady clock
- * @param rejected whether a member has rejected it
+ * @param holder the member that holds it; empty unless it is acquired, and for a lease
+ * @param lease the number of the lease that holds it; 0 without one
+ * @param untilMs when its lock, its lease or its delay ends, steady clock; 0 without one
+ * @param rejected whether a worker has rejected it
+ * @param reason what that worker has said, while the dead letter waits
  */
 public record Standing(
-        DeliveryState state, int deliveryCount, int companions, String holder, long lockedUntilMs, boolean rejected) {
+        DeliveryState state,
+        int deliveryCount,
+        int companions,
+        String holder,
+        long lease,
+        long untilMs,
+        boolean rejected,
+        String reason) {
     /** A record that was never delivered. */
     static final Standing NEW = of(DeliveryState.AVAILABLE, 0, 0);
 
+    /** Every finished record, so that those between unfinished ones form one run. */
+    static final Standing FINISHED = of(DeliveryState.ARCHIVED, 0, 0);
+
+    /** In the place of a lease's number: the member shows the record to no worker before it has a lease. */
+    static final long LEASE_TO_COME = -1;
+
     static Standing of(DeliveryState state, int deliveryCount, int companions) {
-        return new Standing(state, deliveryCount, companions, "", 0, false);
+        return new Standing(state, deliveryCount, companions, "", 0, 0, false, "");
     }
 
     boolean isHeldBy(String member) {
-        return state == DeliveryState.ACQUIRED && holder.equals(member);
+        return state == DeliveryState.ACQUIRED && !isLeased() && holder.equals(member);
     }
 
-    Standing acquired(String member, long untilMs, int together) {
+    boolean isLeased() {
+        return lease > 0;
+    }
+
+    boolean isDelayed() {
+        return state == DeliveryState.AVAILABLE && untilMs != 0;
+    }
+
+    /** Whether it may be delivered now. */
+    boolean isDue() {
+        return state == DeliveryState.AVAILABLE && untilMs == 0;
+    }
+
+    Standing acquired(Demand demand, long endMs, int together) {
         return new Standing(
                 DeliveryState.ACQUIRED,
                 deliveryCount + 1,
                 deliveryCount == 0 ? together : companions,
-                member,
-                untilMs,
-                false);
+                demand.member(),
+                demand.forLeases() ? LEASE_TO_COME : 0,
+                endMs,
+                false,
+                "");
     }
 
-    Standing renewed(long untilMs) {
-        return new Standing(state, deliveryCount, companions, holder, untilMs, false);
+    Standing leased(long number, long endMs) {
+        return new Standing(state, deliveryCount, companions, "", number, endMs, false, "");
     }
 
-    /** After a release, the end of its lock, or the end of its holder's session. */
-    Standing released(DeliveryRules rules) {
+    Standing until(long endMs) {
+        return new Standing(state, deliveryCount, companions, holder, lease, endMs, false, "");
+    }
+
+    /** After a release. */
+    Standing released(DeliveryRules rules, long nowMs) {
+        return releasedFor(rules.backoffMsAfter(deliveryCount), rules, nowMs);
+    }
+
+    Standing releasedFor(long delayMs, DeliveryRules rules, long nowMs) {
         return deliveryCount < rules.deliveryLimit()
-                ? of(DeliveryState.AVAILABLE, deliveryCount, companions)
+                ? of(DeliveryState.AVAILABLE, deliveryCount, companions).until(delayMs > 0 ? nowMs + delayMs : 0)
                 : ended(rules.failedState());
+    }
+
+    /** After the end of its lock, or of its holder's session. */
+    Standing abandoned(DeliveryRules rules, long nowMs) {
+        return lease == LEASE_TO_COME ? unused() : released(rules, nowMs);
     }
 
     /** As it was before it was acquired. */
@@ -49,8 +92,9 @@ public record Standing(
         return of(DeliveryState.AVAILABLE, deliveryCount - 1, deliveryCount == 1 ? 0 : companions);
     }
 
-    Standing rejectedBy(DeliveryRules rules) {
-        return new Standing(rules.failedState(), deliveryCount, 0, "", 0, true);
+    Standing rejectedBy(DeliveryRules rules, String why) {
+        DeliveryState next = rules.failedState();
+        return new Standing(next, deliveryCount, 0, "", 0, 0, true, next.isFinal() ? "" : why);
     }
 
     Standing ended(DeliveryState end) {

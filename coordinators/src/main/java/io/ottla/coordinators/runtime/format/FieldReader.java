@@ -1,5 +1,6 @@
 package io.ottla.coordinators.runtime.format;
 
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /** Reads the field types of Kafka's message format. A field that exceeds the available bytes is malformed. */
 public final class FieldReader {
@@ -122,6 +124,15 @@ public final class FieldReader {
             }
         }
         throw new MalformedRecordException("a varint is longer than five bytes");
+    }
+
+    /** A signed number of variable length, in zigzag encoding. */
+    public long varlong() {
+        try {
+            return ByteUtils.readVarlong(in);
+        } catch (IllegalArgumentException | BufferUnderflowException malformed) {
+            throw new MalformedRecordException("a varlong has no end");
+        }
     }
 
     /** Reads tagged fields: the wanted one with the given reader, all others are skipped. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Bytes;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /** Writes the field types of Kafka's message format into memory. */
 public final class FieldWriter {
@@ -101,6 +102,11 @@ public final class FieldWriter {
             }
             out.writeByte(rest);
         });
+    }
+
+    /** A signed number of variable length, in zigzag encoding. */
+    public FieldWriter varlong(long value) {
+        return write(() -> ByteUtils.writeVarlong(value, out));
     }
 
     /** What has been written. */

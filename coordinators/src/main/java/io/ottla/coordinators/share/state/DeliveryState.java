@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum DeliveryState {
     /** It waits for a member. */
     AVAILABLE(0),
-    /** A member holds it. This state is never stored. */
+    /** A member or a lease holds it. Only a lease is stored. */
     ACQUIRED(1),
     /** A member has accepted it. */
     ACKNOWLEDGED(2),

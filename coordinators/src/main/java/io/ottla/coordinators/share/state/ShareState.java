@@ -8,6 +8,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityListing;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,18 +18,23 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The share coordinator's entity: it stores one share partition's state, and fences leaders that are out of date. A new leader does not
- * know which groups owe dead letters, so the entity reminds it.
+ * know which groups owe dead letters or have leases that must expire, so the entity reminds it.
  */
 public final class ShareState implements Entity {
     /** A leader whose dead letters fail writes more often than this. */
     private static final long REMIND_AFTER_MS = 3_000;
 
+    /** An update is written while the next snapshot would have this many batches for each update before it. */
+    private static final int BATCHES_PER_UPDATE = 4;
+
     private final SharePartitionId id;
     private final Predicate<Uuid> topicExists;
     private final Consumer<SharePartitionId> remindLeader;
     private final Unlisted listing;
+    private final BitSet usedSlots = new BitSet();
     private Optional<StateRecord.Snapshot> stored = Optional.empty();
-    private boolean owesLetters;
+    private boolean needsLeader;
+    private int updates;
     private long remindAtMs;
 
     /** A share partition without state. {@code remindLeader} must not block. */
@@ -62,7 +68,7 @@ public final class ShareState implements Entity {
         }
         return request instanceof StateRequest.Write write
                 ? write(write.state(), call.reply(), now)
-                : read(((StateRequest.Read) request).leaderEpoch(), call.reply(), now);
+                : read((StateRequest.Read) request, call.reply(), now);
     }
 
     private StoredState state() {
@@ -83,13 +89,26 @@ public final class ShareState implements Entity {
     }
 
     /** It writes even if the epoch is the stored one: only the commit proves that no newer coordinator has a newer state. */
-    private Outcome read(int leaderEpoch, Reply<StateAnswer> reply, Moment now) {
+    private Outcome read(StateRequest.Read read, Reply<StateAnswer> reply, Moment now) {
         StoredState state = state();
-        if (leaderEpoch < state.leaderEpoch()) {
+        if (read.leaderEpoch() < state.leaderEpoch()) {
             return refuse(reply, Errors.FENCED_LEADER_EPOCH);
         }
+        if (read.writer() == 0 && state.revision().isOrdered()) {
+            return refuse(reply, Errors.COORDINATOR_NOT_AVAILABLE);
+        }
+        Revision revision =
+                read.writer() == state.revision().writer() ? state.revision() : new Revision(read.writer(), 0);
         return store(
-                new StoredState(state.stateEpoch(), leaderEpoch, state.startOffset(), state.batches()), reply, now);
+                new StoredState(
+                        state.stateEpoch(),
+                        read.leaderEpoch(),
+                        state.startOffset(),
+                        state.batches(),
+                        state.drops(),
+                        revision),
+                reply,
+                now);
     }
 
     /** A writer whose leader epoch is not stored has read a state that was replaced since. */
@@ -102,6 +121,9 @@ public final class ShareState implements Entity {
             return refuse(reply, Errors.FENCED_STATE_EPOCH);
         }
         remindAtMs = now.steadyMs() + REMIND_AFTER_MS;
+        if (written.revision().isOrdered() || state.revision().isOrdered()) {
+            return writeInOrder(state, written, reply, now);
+        }
         long startOffset = Math.max(state.startOffset(), written.startOffset());
         StoredState next = new StoredState(
                 state.stateEpoch(),
@@ -109,6 +131,31 @@ public final class ShareState implements Entity {
                 startOffset,
                 StateBatches.combine(state.batches(), written.batches(), startOffset));
         return next.equals(state) ? Outcome.answer(reply, StateAnswer.of(state)) : store(next, reply, now);
+    }
+
+    /** A leader that has read the state before the level was raised goes on with it. Its writes from before that may come late. */
+    private Outcome writeInOrder(StoredState state, StoredState written, Reply<StateAnswer> reply, Moment now) {
+        Revision known = state.revision();
+        if (!written.revision().isOrdered()) {
+            return refuse(reply, Errors.COORDINATOR_NOT_AVAILABLE);
+        } else if (!known.isOrdered()) {
+            return store(written, reply, now);
+        } else if (written.revision().writer() != known.writer()) {
+            return refuse(reply, Errors.FENCED_STATE_EPOCH);
+        } else if (written.revision().sequence() <= known.sequence()) {
+            return Outcome.answer(reply, StateAnswer.of(state));
+        }
+        StoredState change = StateUpdate.between(state, written);
+        int batches = written.batches().size();
+        if (updates >= Math.min(StateUpdate.SLOTS, batches / BATCHES_PER_UPDATE)
+                || 2 * change.batches().size() > batches
+                || !StateUpdate.apply(state, change).equals(written)) {
+            return store(written, reply, now);
+        }
+        Outcome.Builder out = new Outcome.Builder();
+        out.write(new StateUpdate(id, updates, Optional.of(change)));
+        out.answer(reply, StateAnswer.of(written), StateAnswer::of);
+        return out.build();
     }
 
     private Outcome store(StoredState next, Reply<StateAnswer> reply, Moment now) {
@@ -126,6 +173,7 @@ public final class ShareState implements Entity {
     private Outcome delete(Reply<StateAnswer> reply) {
         Outcome.Builder out = new Outcome.Builder();
         stored.ifPresent(unused -> out.write(new StateRecord(id, Optional.empty())));
+        usedSlots.stream().forEach(slot -> out.write(new StateUpdate(id, slot, Optional.empty())));
         out.answer(reply, StateAnswer.of(Errors.NONE), StateAnswer::of);
         return out.build();
     }
@@ -136,8 +184,21 @@ public final class ShareState implements Entity {
 
     @Override
     public void replay(CoordinatorRecord record) {
-        stored = ((StateRecord) record).snapshot();
-        owesLetters = state().batches().stream().anyMatch(batch -> batch.state() == DeliveryState.ARCHIVING);
+        if (record instanceof StateUpdate update) {
+            usedSlots.set(update.slot(), update.change().isPresent());
+            // Compaction leaves updates of earlier snapshots before the newest one, which replaces whatever they have
+            // caused.
+            update.change().ifPresent(change -> {
+                updates = update.slot() + 1;
+                stored = stored.map(last -> new StateRecord.Snapshot(
+                        last.number(), last.createdMs(), last.writtenMs(), StateUpdate.apply(last.state(), change)));
+            });
+        } else {
+            stored = ((StateRecord) record).snapshot();
+            updates = 0;
+        }
+        needsLeader = state().batches().stream()
+                .anyMatch(batch -> batch.state() == DeliveryState.ARCHIVING || batch.state() == DeliveryState.ACQUIRED);
     }
 
     @Override
@@ -151,7 +212,7 @@ public final class ShareState implements Entity {
 
     @Override
     public long nextDeadlineMs() {
-        return owesLetters ? remindAtMs : Long.MAX_VALUE;
+        return needsLeader ? remindAtMs : Long.MAX_VALUE;
     }
 
     @Override
@@ -171,7 +232,7 @@ public final class ShareState implements Entity {
 
     @Override
     public boolean isVacant() {
-        return stored.isEmpty();
+        return stored.isEmpty() && usedSlots.isEmpty();
     }
 
     @Override

@@ -9,12 +9,17 @@ public sealed interface StateRequest {
     record Initialize(SharePartitionId id, int stateEpoch, long startOffset) implements StateRequest {}
 
     /** Reads the state for the partition's leader, and fences earlier leaders. */
-    record Read(SharePartitionId id, int leaderEpoch) implements StateRequest {}
+    record Read(SharePartitionId id, int leaderEpoch, long writer) implements StateRequest {
+        /** The read of a leader below level 4, whose writes have no {@link Revision}. */
+        public Read(SharePartitionId id, int leaderEpoch) {
+            this(id, leaderEpoch, 0);
+        }
+    }
 
     /** Adds a leader's progress to the state. */
     record Write(SharePartitionId id, StoredState state) implements StateRequest {}
 
-    /** Reads the start offset and the number of completed records, and fences nobody. */
+    /** Reads the state, and fences nobody. */
     record Summarize(SharePartitionId id) implements StateRequest {}
 
     /** Deletes the state. */

@@ -9,13 +9,24 @@ import java.util.List;
  * @param leaderEpoch of the last leader that has read the state; {@link #UNSET} until one has
  * @param startOffset everything below it is done with; {@link #UNSET} until the reset policy has been applied
  * @param batches states from the start offset on; an offset without one has not been delivered
+ * @param drops since the group began here, or was reset; counted from level 4
  */
-public record StoredState(int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches) {
+public record StoredState(
+        int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches, Drops drops, Revision revision) {
     /** An epoch or offset that is not known yet. */
     public static final int UNSET = -1;
 
     /** Of a share partition without state. */
     public static final StoredState NONE = new StoredState(0, UNSET, UNSET, List.of());
+
+    /** A state as the levels below 4 have it. */
+    public StoredState(int stateEpoch, int leaderEpoch, long startOffset, List<StateBatch> batches) {
+        this(stateEpoch, leaderEpoch, startOffset, batches, Drops.NONE, Revision.NONE);
+    }
+
+    StoredState with(List<StateBatch> others) {
+        return new StoredState(stateEpoch, leaderEpoch, startOffset, List.copyOf(others), drops, revision);
+    }
 
     /** How many records from the start offset on are acknowledged or archived. */
     public int completeCount() {

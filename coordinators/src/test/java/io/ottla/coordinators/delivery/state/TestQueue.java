@@ -11,6 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** A share partition on a log of equal batches, with a share coordinator that answers when the test says so. */
 final class TestQueue implements SharePartition.Host {
     static final int LOCK_MS = 30_000;
+    static final int MAX_BACKOFF_MS = 60_000;
 
     final TestState coordinator = new TestState();
     final List<Receipt> receipts = new ArrayList<>();
@@ -20,9 +21,12 @@ final class TestQueue implements SharePartition.Host {
     int maxInFlight = 2_000;
     String deadLetterTopic = "";
     LongPredicate deliverable = offset -> true;
+    int backoffMs;
+    boolean atLevel4;
     long nowMs;
     SharePartition partition;
     private int leaderEpoch;
+    private long drawn;
 
     TestQueue(long startOffset) {
         coordinator.call(new StateRequest.Initialize(TestState.ID, 1, startOffset));
@@ -31,7 +35,28 @@ final class TestQueue implements SharePartition.Host {
 
     @Override
     public DeliveryRules rules() {
-        return new DeliveryRules(LOCK_MS, deliveryLimit, maxInFlight, false, true, "latest", deadLetterTopic, false);
+        return new DeliveryRules(
+                LOCK_MS,
+                deliveryLimit,
+                maxInFlight,
+                false,
+                true,
+                "latest",
+                deadLetterTopic,
+                false,
+                backoffMs,
+                MAX_BACKOFF_MS,
+                atLevel4);
+    }
+
+    @Override
+    public long wallMs() {
+        return 1_800_000_000_000L + nowMs;
+    }
+
+    @Override
+    public long draw() {
+        return ++drawn;
     }
 
     @Override
@@ -67,7 +92,11 @@ final class TestQueue implements SharePartition.Host {
 
     /** Each range as "first-last/count". */
     List<String> fetch(String member, int maxRecords, boolean exact) {
-        Optional<Selection> found = partition.select(new Demand(member, maxRecords, exact), logEnd);
+        return fetch(new Demand(member, maxRecords, exact));
+    }
+
+    List<String> fetch(Demand demand) {
+        Optional<Selection> found = partition.select(demand, logEnd);
         if (found.isEmpty()) {
             return List.of();
         }

@@ -7,6 +7,9 @@ import io.ottla.coordinators.delivery.state.AcknowledgementType;
 import io.ottla.coordinators.delivery.state.Acquired;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.Demand;
+import io.ottla.coordinators.delivery.state.LeaseAnswer;
+import io.ottla.coordinators.delivery.state.LeaseCall;
+import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Selection;
 import io.ottla.coordinators.delivery.state.SharePartition;
@@ -17,7 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -52,7 +57,20 @@ final class LeaderTerm implements SharePartition.Host {
                 true,
                 "earliest",
                 "dlq.jobs",
-                false);
+                false,
+                20,
+                50,
+                world.isAtLevel4());
+    }
+
+    @Override
+    public long wallMs() {
+        return world.nowMs();
+    }
+
+    @Override
+    public long draw() {
+        return world.cluster().random().nextLong(1, Long.MAX_VALUE);
     }
 
     @Override
@@ -70,15 +88,27 @@ final class LeaderTerm implements SharePartition.Host {
 
     private void send(StateCall call) {
         if (!world.keeps(QueueRule.ANSWER_WHEN_STORED) && call.request() instanceof StateRequest.Write) {
-            partition.answered(call, StateAnswer.of(Errors.NONE), world.nowMs());
+            answered(call, StateAnswer.of(Errors.NONE));
         }
         world.send(leadership.node(), QueueWorld.STATES, node -> {
-            Reply<StateAnswer> reply = answer -> reply(node, () -> partition.answered(call, answer, world.nowMs()));
+            Reply<StateAnswer> reply = answer -> reply(node, () -> answered(call, answer));
             world.coordinator(node)
                     .ifPresentOrElse(
                             term -> term.call(call.request(), reply),
                             () -> reply.complete(StateAnswer.of(Errors.NOT_COORDINATOR)));
         });
+    }
+
+    private void answered(StateCall call, StateAnswer answer) {
+        if (answer.error() == Errors.NONE) {
+            world.promises.confirmed(
+                    call.request() instanceof StateRequest.Write write ? write.state() : answer.state());
+        }
+        int load = partition.loads();
+        partition.answered(call, answer, world.nowMs());
+        if (partition.loads() != load) {
+            locks.clear();
+        }
     }
 
     /** An answer may still be taken when the leadership has ended, because the actor hears of that later. */
@@ -146,6 +176,7 @@ final class LeaderTerm implements SharePartition.Host {
                             before == null || before.untilMs() <= world.nowMs(),
                             "Q1: " + member + " gets offset " + offset + " from " + before);
                     world.promises.delivered(offset, leadership.epoch());
+                    world.promises.isNotLeased(offset, leadership.epoch());
                 }));
         return acquired;
     }
@@ -176,6 +207,34 @@ final class LeaderTerm implements SharePartition.Host {
                     .filter(one -> one.verdict() == AcknowledgementType.ACCEPT)
                     .forEach(one -> world.promises.accepted(one.first()));
         }
+        tick();
+    }
+
+    /** Decides a call on a lease. {@code answered} gets nothing if the call must be repeated. */
+    void lease(String member, LeaseCall call, Consumer<Optional<LeaseAnswer>> answered) {
+        if (partition.tally().isEmpty()) {
+            answered.accept(Optional.empty());
+            return;
+        }
+        long decidedMs = world.nowMs();
+        CompletableFuture<Receipt> stored = new CompletableFuture<>();
+        LeaseAnswer answer = partition
+                .lease(member, List.of(call), stored::complete, decidedMs)
+                .get(0);
+        if (answer.status() == LeaseAnswer.Status.TAKEN
+                && call.kind() == LeaseCall.Kind.GRANT
+                && holds(member, call.offset())) {
+            locks.remove(call.offset());
+        }
+        if (!world.keeps(QueueRule.STORE_LEASES) && answer.leftMs() > 0) {
+            stored.complete(Receipt.STORED);
+        }
+        stored.thenAccept(receipt -> {
+            if (receipt.error() == Errors.NONE && answer.status() == LeaseAnswer.Status.TAKEN) {
+                world.promises.taken(call, decidedMs + answer.leftMs(), leadership.epoch());
+            }
+            answered.accept(Optional.of(answer).filter(any -> receipt.error() == Errors.NONE));
+        });
         tick();
     }
 

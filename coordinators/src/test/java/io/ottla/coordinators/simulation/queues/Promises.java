@@ -1,5 +1,7 @@
 package io.ottla.coordinators.simulation.queues;
 
+import io.ottla.coordinators.delivery.state.LeaseCall;
+import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.StoredState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,14 +9,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** What workers were told and have said, against which Q2 and Q4 are checked. */
+/** What workers were told and have said, against which Q2, Q4 and Q5 are checked. */
 final class Promises {
     private final QueueWorld world;
     private final Set<Long> accepted = new HashSet<>();
     private final Set<Long> letters = new HashSet<>();
+    private final Set<Long> storedFailures = new HashSet<>();
     private final Map<Long, Integer> answeredInEpoch = new HashMap<>();
     private final Map<Long, Integer> deliveredInEpoch = new HashMap<>();
+    private final Map<Long, Lease> leases = new HashMap<>();
+    private final Set<Long> givenUp = new HashSet<>();
     private long checkedUpTo;
+
+    private record Lease(long number, long untilMs, int epoch) {}
 
     Promises(QueueWorld world) {
         this.world = world;
@@ -25,6 +32,7 @@ final class Promises {
     }
 
     void letterCommitted(long offset) {
+        check(storedFailures.contains(offset), "Q4: offset " + offset + " has a dead letter, but has not failed");
         letters.add(offset);
     }
 
@@ -42,6 +50,42 @@ final class Promises {
         check(
                 answeredInEpoch.getOrDefault(offset, Integer.MAX_VALUE) > epoch,
                 "Q2: the acknowledged offset " + offset + " is delivered again");
+    }
+
+    /** A worker has sent a verdict that ends its lease, which may take effect at any time from now on. */
+    void ending(LeaseCall call) {
+        givenUp.add(call.lease());
+        if (call.kind() == LeaseCall.Kind.ACCEPT) {
+            accepted(call.offset());
+        }
+    }
+
+    /** A leader has answered that it has taken this call. */
+    void taken(LeaseCall call, long untilMs, int epoch) {
+        if (call.kind() == LeaseCall.Kind.GRANT || call.kind() == LeaseCall.Kind.RENEW) {
+            leases.put(call.offset(), new Lease(call.lease(), untilMs, epoch));
+        } else if (call.kind() == LeaseCall.Kind.ACCEPT || call.kind() == LeaseCall.Kind.REJECT) {
+            answered(call.offset(), epoch);
+        }
+    }
+
+    /** A former leader may still lock the record, but can grant no lease on it. */
+    void isNotLeased(long offset, int epoch) {
+        Lease lease = leases.get(offset);
+        check(
+                lease == null
+                        || epoch < lease.epoch()
+                        || lease.untilMs() <= world.nowMs()
+                        || givenUp.contains(lease.number()),
+                "Q5: offset " + offset + " is delivered during " + lease);
+    }
+
+    /** The coordinator has told a leader that it has this state. */
+    void confirmed(StoredState state) {
+        state.batches().stream()
+                .filter(batch -> batch.state() == DeliveryState.ARCHIVING)
+                .forEach(batch ->
+                        LongStream.rangeClosed(batch.first(), batch.last()).forEach(storedFailures::add));
     }
 
     void stored(StoredState state) {

@@ -11,5 +11,7 @@ enum QueueRule {
     /** Q3: a lock ends, so that every record is in the end acknowledged or archived. */
     LOCKS_END,
     /** Q4: a failed record is archived when its dead letter is committed. */
-    LETTER_FIRST
+    LETTER_FIRST,
+    /** Q5: a lease is granted when it is stored. */
+    STORE_LEASES
 }

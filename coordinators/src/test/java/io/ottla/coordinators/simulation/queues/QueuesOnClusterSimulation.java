@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Q1 to Q4, whatever happens to nodes, network and workers. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
+/** Q1 to Q5, whatever happens to nodes, network and workers. {@code make simulate SEEDS=n} runs more, {@code -Dottla.seed=s} one again. */
 @Tag("seeded")
 @Tag("part:queues")
 class QueuesOnClusterSimulation {
@@ -35,6 +35,7 @@ class QueuesOnClusterSimulation {
             case ANSWER_WHEN_STORED, FENCE_LEADERS -> "Q2";
             case LOCKS_END -> "Q3";
             case LETTER_FIRST -> "Q4";
+            case STORE_LEASES -> "Q5";
         };
         assertThatThrownBy(() -> LongStream.range(0, SEEDS_TO_NOTICE).forEach(seed -> run(seed, Set.of(rule))))
                 .hasMessageContaining(invariant);

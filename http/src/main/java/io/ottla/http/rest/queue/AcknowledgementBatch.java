@@ -40,4 +40,10 @@ record AcknowledgementBatch(
     void refuse(HttpError refusal) {
         result.completeExceptionally(refusal);
     }
+
+    /** Ends a delivery of records that the node cannot read. It counts. */
+    static AcknowledgementBatch failed(Place first, long lastOffset) {
+        return new AcknowledgementBatch(
+                first, lastOffset, AcknowledgeType.RELEASE.id, Optional.empty(), new CompletableFuture<>());
+    }
 }

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * of a partition's or none. So after a refusal each is sent alone, and one late worker does not fail the others.
  */
 final class AcknowledgementSender {
+    private static final int NO_PARTITION = -1;
+
     private final MemberContext member;
     private final Deque<AcknowledgementBatch> unsent = new ArrayDeque<>();
     private final Set<AcknowledgementBatch> alone = new HashSet<>();
@@ -33,6 +35,14 @@ final class AcknowledgementSender {
 
     AcknowledgementSender(MemberContext member) {
         this.member = member;
+    }
+
+    /** A request that acknowledges nothing. No other is sent until it is answered. */
+    ShareAcknowledgeRequestData nothing() {
+        sent.put(NO_PARTITION, new TreeMap<>());
+        return new ShareAcknowledgeRequestData()
+                .setGroupId(member.queue().group())
+                .setMemberId(member.memberId());
     }
 
     void add(AcknowledgementBatch acknowledgement) {

@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** Takes acknowledgements on any node, and passes each to the node that keeps its lease. Thread-safe. */
+/** Takes acknowledgements on any node, and passes each to its partition, or to the node whose session keeps its lease. Thread-safe. */
 public final class Acknowledgements {
     private static final int TAKEN = 200;
     private static final long MAX_ANSWER_BYTES = 1 << 20;
@@ -34,7 +34,7 @@ public final class Acknowledgements {
     private final PeerClient client;
 
     /** What a worker says about the record of a receipt. */
-    public record Said(String receipt, AcknowledgeType type) {}
+    public record Said(String receipt, Verdict verdict) {}
 
     /** Serves the leases of these queues itself. */
     public Acknowledgements(Queues queues, RestSettings settings, ActorSystem<?> system) {
@@ -55,17 +55,22 @@ public final class Acknowledgements {
         for (Said said : all) {
             CompletableFuture<ObjectNode> outcome = new CompletableFuture<>();
             outcomes.add(outcome);
-            LeaseReceipt receipt = LeaseReceipt.verified(key, said.receipt(), call.caller(), group)
-                    .orElse(null);
-            if (receipt == null) {
+            Optional<StoredLease> stored = StoredLease.verified(key, said.receipt(), call.caller(), group);
+            LeaseReceipt receipt = stored.isPresent()
+                    ? null
+                    : LeaseReceipt.verified(key, said.receipt(), call.caller(), group)
+                            .orElse(null);
+            if (stored.isPresent()) {
+                tell(queues.say(call.caller(), group, stored.get(), said.verdict()), outcome);
+            } else if (receipt == null) {
                 outcome.complete(refused(HttpError.coded(
                         QueueErrors.BAD_RECEIPT,
                         "The receipt is not valid: this cluster did not give it to " + call.caller() + " for the group "
                                 + group)));
+            } else if (said.verdict().needsStoredLease()) {
+                outcome.complete(refused(QueueErrors.needsLevel4()));
             } else if (receipt.node() == peers.ownId()) {
-                queues.acknowledge(receipt, said.type())
-                        .whenComplete((leaseMs, failure) -> outcome.complete(
-                                failure == null ? taken(leaseMs) : refused((HttpError) Futures.unwrap(failure))));
+                tell(queues.acknowledge(receipt, said.verdict().type()), outcome);
             } else if (PassedCall.isOne(call.request())) {
                 outcome.complete(unreachable(
                         receipt.node(), "its address leads to another node; check ottla.http.advertised.url"));
@@ -82,6 +87,11 @@ public final class Acknowledgements {
                         call.system().executionContext());
     }
 
+    private static void tell(CompletionStage<Integer> result, CompletableFuture<ObjectNode> outcome) {
+        result.whenComplete((leaseMs, failure) ->
+                outcome.complete(failure == null ? taken(leaseMs) : refused((HttpError) Futures.unwrap(failure))));
+    }
+
     private record Passed(Said said, CompletableFuture<ObjectNode> outcome) {}
 
     private void pass(Call call, int node, String path, List<Passed> passed) {
@@ -89,7 +99,7 @@ public final class Acknowledgements {
         ArrayNode list = body.putArray("acknowledgements");
         passed.forEach(one -> list.addObject()
                 .put("receipt", one.said().receipt())
-                .put("type", one.said().type().name()));
+                .put("type", one.said().verdict().type().name()));
         HttpRequest request = HttpRequest.POST(path).withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(body));
         client.send(node, path, request, call.caller())
                 .thenCompose(response -> client.body(response, MAX_ANSWER_BYTES, ANSWER_TIMEOUT_MS))
@@ -121,7 +131,8 @@ public final class Acknowledgements {
                 QueueErrors.unconfirmed("node " + node + " keeps the lease and cannot be reached (" + why + ")"));
     }
 
-    private static ObjectNode refused(HttpError refusal) {
+    /** The outcome of an acknowledgement that was not taken. */
+    public static ObjectNode refused(HttpError refusal) {
         return Json.object().put("error_code", refusal.code()).put("message", refusal.reason());
     }
 }

@@ -27,19 +27,22 @@ final class AcquiredRecords implements AutoCloseable {
     private final String topic;
     private final List<ShareFetchResponseData.AcquiredRecords> ranges;
     private final Consumer<AcknowledgementBatch> acknowledgements;
+    private final ObjLongConsumer<Place> unreadable;
     private Iterator<? extends RecordBatch> batches;
     private @Nullable BatchRecords inBatch;
     private int range;
     private long nextOffset;
 
-    /** Whether a batch has failed since the last record. Its offsets are not gaps, so they get no acknowledgement. */
+    /** Whether a batch has failed since the last record. Its offsets are not gaps. */
     private boolean afterFailure;
 
-    /** The acknowledgements are on acquired offsets that hold no record, as after compaction, and on released ones. */
+    /** The acknowledgements are on acquired offsets that hold no record, as after compaction, and on released ones. {@code unreadable} gets the offsets of damaged batches. */
     AcquiredRecords(
             String topic,
             ShareFetchResponseData.PartitionData answer,
-            Consumer<AcknowledgementBatch> acknowledgements) {
+            Consumer<AcknowledgementBatch> acknowledgements,
+            ObjLongConsumer<Place> unreadable) {
+        this.unreadable = unreadable;
         this.topic = topic;
         this.partition = answer.partitionIndex();
         this.ranges = answer.acquiredRecords();
@@ -55,10 +58,10 @@ final class AcquiredRecords implements AutoCloseable {
     ConsumerRecord<byte[], byte[]> next() {
         try {
             return read();
-        } catch (KafkaException unreadable) {
+        } catch (KafkaException damaged) {
             afterFailure = true;
             close();
-            throw unreadable;
+            throw damaged;
         }
     }
 
@@ -95,7 +98,7 @@ final class AcquiredRecords implements AutoCloseable {
         settle(
                 offset,
                 afterFailure
-                        ? (first, last) -> {}
+                        ? unreadable
                         : (first, last) -> acknowledgements.accept(AcknowledgementBatch.gap(first, last)));
         afterFailure = false;
     }

@@ -21,6 +21,7 @@ final class FetchedRecords implements AutoCloseable {
 
     final long atMs = MemberContext.nowMs();
     final int lockMs;
+    final LeaderTerms terms;
 
     /** Why partitions gave nothing. */
     final List<String> failures = new ArrayList<>();
@@ -34,6 +35,7 @@ final class FetchedRecords implements AutoCloseable {
     FetchedRecords(MemberContext member, AcknowledgementSender acknowledgements, ShareFetchResponseData response) {
         this.member = member;
         this.acknowledgements = acknowledgements;
+        this.terms = LeaderTerms.of(response);
         this.lockMs = response.acquisitionLockTimeoutMs();
         response.responses().forEach(topic -> topic.partitions().forEach(this::add));
         this.acquired = !partitions.isEmpty();
@@ -44,7 +46,7 @@ final class FetchedRecords implements AutoCloseable {
             failures.add("partition " + answer.partitionIndex() + ": "
                     + member.failed(Errors.forCode(answer.errorCode()), answer.errorMessage()));
         } else if (!answer.acquiredRecords().isEmpty()) {
-            partitions.add(new AcquiredRecords(member.queue().topic(), answer, acknowledgements::add));
+            partitions.add(new AcquiredRecords(member.queue().topic(), answer, acknowledgements::add, this::fail));
         }
     }
 
@@ -71,6 +73,11 @@ final class FetchedRecords implements AutoCloseable {
         return place(Objects.requireNonNull(ahead));
     }
 
+    /** Whether the next record's failure would be its last. Only after {@link #hasNext}. */
+    boolean nextIsLastDelivery() {
+        return Objects.requireNonNull(ahead).deliveryCount().orElseThrow() >= terms.lastDelivery();
+    }
+
     /** Only after {@link #hasNext}. */
     ConsumerRecord<byte[], byte[]> next() {
         ConsumerRecord<byte[], byte[]> record = Objects.requireNonNull(ahead);
@@ -86,13 +93,21 @@ final class FetchedRecords implements AutoCloseable {
                     return record;
                 }
                 passOver(records, "offset " + record.offset() + ": " + oversized.reason());
+                fail(place(record), record.offset());
             } catch (KafkaException unreadable) {
                 passOver(records, String.valueOf(unreadable.getMessage()));
             }
         }
     }
 
-    /** The locks of what is passed over expire, and at the delivery limit its records count as failed. */
+    /** A lock that was to become a lease would end with the session without being counted, and its record would never fail. */
+    private void fail(Place first, long lastOffset) {
+        if (terms.holdsLeases()) {
+            acknowledgements.add(AcknowledgementBatch.failed(first, lastOffset));
+        }
+    }
+
+    /** At the delivery limit, the records that are passed over count as failed. */
     private void passOver(AcquiredRecords records, String why) {
         log.warn(
                 "share group {} cannot read a batch of {}-{}: {}",

@@ -1,15 +1,18 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.clients.BrokerConnection;
+import io.ottla.clients.OwnField;
 import io.ottla.http.rest.queue.state.FetchBackoff;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member's share session at one leader. It has its own connection, because a broker answers in order and a fetch may wait. It ends with
- * that connection, and so do its leases.
+ * that connection, and so do its locks.
  */
 final class LeaderSession {
     private static final int TIMEOUT_MS = 20_000;
@@ -29,6 +32,9 @@ final class LeaderSession {
 
     /** The acquire mode that gives no more records than were asked for (KIP-1206). */
     private static final byte RECORD_LIMIT = 1;
+
+    /** A session that has leases sends a request this often, because an idle connection would be closed. */
+    private static final long KEEP_ALIVE_MS = 1_000;
 
     final Node leader;
     final FetchBackoff pace;
@@ -40,6 +46,7 @@ final class LeaderSession {
     private FetchedRecords fetched;
     private Set<Integer> told = Set.of();
     private int epoch;
+    private long sentAtMs;
     private Fetching fetching = Fetching.NO;
     private boolean ended;
 
@@ -64,6 +71,11 @@ final class LeaderSession {
         return ended;
     }
 
+    /** Whether it has sent no fetch yet. */
+    boolean isNew() {
+        return epoch == 0;
+    }
+
     boolean isFetching() {
         return fetching != Fetching.NO;
     }
@@ -86,6 +98,7 @@ final class LeaderSession {
         if (!ended && fetching != Fetching.BRIEFLY) {
             acknowledgements
                     .next(topicId, nowMs)
+                    .or(() -> keepAlive(nowMs))
                     .ifPresent(request -> connection.send(
                             new ShareAcknowledgeRequest.Builder(request.setShareSessionEpoch(nextEpoch())),
                             TIMEOUT_MS,
@@ -101,8 +114,18 @@ final class LeaderSession {
         }
     }
 
-    /** Acquires at most so many records. {@code done} always runs, also if the fetch fails. */
-    void fetch(Set<Integer> partitions, int maxRecords, int waitMs, Runnable done) {
+    private Optional<ShareAcknowledgeRequestData> keepAlive(long nowMs) {
+        boolean due = epoch > 0
+                && nowMs - sentAtMs >= KEEP_ALIVE_MS
+                && !isFetching()
+                && connection.isReady()
+                && acknowledgements.isEmpty()
+                && !member.leases().isEmpty();
+        return due ? Optional.of(acknowledgements.nothing()) : Optional.empty();
+    }
+
+    /** Acquires at most so many records; for {@code busy} workers, none on its last delivery. {@code done} always runs, also if the fetch fails. */
+    void fetch(Set<Integer> partitions, int maxRecords, int waitMs, boolean busy, Runnable done) {
         fetching = waitMs > 0 ? Fetching.WAITING : Fetching.BRIEFLY;
         var request = naming(partitions)
                 .setGroupId(member.queue().group())
@@ -114,6 +137,10 @@ final class LeaderSession {
                 .setMaxWaitMs(waitMs)
                 .setMinBytes(1)
                 .setMaxBytes(MAX_BYTES);
+        // A named member's records go back when it is deleted, so they stay locks of its session.
+        OwnField.put(request, (byte) (LeaderTerms.WANTS_CUT
+                | (busy ? LeaderTerms.IS_BUSY : 0)
+                | (member.queue().member().isEmpty() ? LeaderTerms.WANTS_LEASES : 0)));
         // A later request ends the fetch, perhaps before it has looked at every partition.
         int nextAfterThis = epoch;
         connection.send(
@@ -125,7 +152,7 @@ final class LeaderSession {
                     ShareFetchResponseData data = response.data();
                     if (goesOn(data.errorCode(), data.errorMessage())) {
                         fetched = new FetchedRecords(member, acknowledgements, data);
-                        setPace(waitMs, epoch == nextAfterThis);
+                        setPace(waitMs, epoch == nextAfterThis && maxRecords > 0);
                     }
                     done.run();
                 },
@@ -176,6 +203,7 @@ final class LeaderSession {
     }
 
     private int nextEpoch() {
+        sentAtMs = MemberContext.nowMs();
         int next = epoch;
         epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         return next;

@@ -23,6 +23,9 @@ final class Membership {
     private static final int JOIN = 0;
     private static final int LEAVE = -1;
 
+    /** Tells Ottla's coordinator to take no partitions from other members for this one. */
+    private static final String RACK = "ottla-rest-proxy";
+
     private final MemberContext member;
     private @Nullable BrokerConnection coordinator;
     private int epoch = JOIN;
@@ -101,6 +104,7 @@ final class Membership {
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
                 .setMemberEpoch(withEpoch)
+                .setRackId(withEpoch == JOIN ? RACK : null)
                 .setSubscribedTopicNames(
                         withEpoch == JOIN ? List.of(member.queue().topic()) : null);
         connection.send(

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -79,7 +80,7 @@ public final class NamedMember implements AutoCloseable {
     }
 
     private Asked ask(QueueId queue, long waitMs) {
-        Worker worker = queues.worker(queue, Integer.MAX_VALUE, () -> false);
+        Worker worker = queues.worker(queue, Integer.MAX_VALUE, OptionalInt.empty(), () -> false);
         return new Asked(
                 worker,
                 queues.lease(worker, MAX_RECORDS, waitMs)

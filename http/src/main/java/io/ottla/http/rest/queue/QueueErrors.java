@@ -95,4 +95,30 @@ public final class QueueErrors {
         return HttpError.coded(
                 FORBIDDEN, queue.principal() + " is not authorized: it needs an ACL that allows READ on " + resource);
     }
+
+    /** The refusal for a leader's answer about a lease; empty if the verdict was taken. */
+    static Optional<HttpError> of(LeaseCalls.Status status) {
+        return Optional.ofNullable(
+                switch (status) {
+                    case TAKEN -> null;
+                    case EXPIRED -> leaseOver("it has expired, or the group was reset");
+                    case USED -> leaseOver("its receipt was used for another verdict");
+                    case GONE -> leaseOver("it has expired, its receipt was used, or the group was reset");
+                    case RENEWAL_FORBIDDEN -> notRenewed("The group has share.renew.acknowledge.enable=false.");
+                    case TOO_MANY_DELAYS ->
+                        HttpError.coded(
+                                TOO_MANY,
+                                "The partition has 5000 delayed records. The lease runs on: release without delay_ms, or later");
+                    case TOO_MANY_REASONS ->
+                        HttpError.coded(
+                                TOO_MANY,
+                                "Too many reasons wait for their dead letters. The lease runs on: reject without a reason, or later");
+                });
+    }
+
+    static HttpError needsLevel4() {
+        return HttpError.coded(
+                BAD_REQUEST,
+                "A delay or a reason needs a lease from an Ottla cluster at level 4. The lease runs on: repeat the call without");
+    }
 }

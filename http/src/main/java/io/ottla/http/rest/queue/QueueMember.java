@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The member of a share group through which this node serves one user's workers on one topic. It runs on its own thread. It leaves the group
- * when no worker has waited for some seconds, and ends when its last lease has ended too. A named member stays until it is stopped.
+ * when no worker has waited for some seconds and none of its stored leases runs, and ends when its other leases have ended too. It takes
+ * verdicts on stored leases without joining. A named member stays until it is stopped.
  */
 final class QueueMember implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(QueueMember.class);
@@ -45,6 +46,8 @@ final class QueueMember implements Runnable {
     private boolean ended;
     private volatile boolean stopping;
     private long wantedUntilMs;
+    private long neededUntilMs;
+    private @Nullable StoredLeases stored;
     private long nextTickMs = Long.MIN_VALUE;
 
     /** Set by an error that lasts, until the next lease request comes. */
@@ -80,6 +83,18 @@ final class QueueMember implements Runnable {
                                         : QueueErrors.noLease())));
     }
 
+    /** False if the member has ended. Thread-safe. */
+    boolean say(StoredLease lease, Verdict verdict, CompletableFuture<Integer> result) {
+        return offer(() -> {
+            neededUntilMs = MemberContext.nowMs() + IDLE_MS;
+            if (stored == null) {
+                result.completeExceptionally(stopping ? QueueErrors.stopping() : failed());
+            } else {
+                stored.say(lease, verdict, result);
+            }
+        });
+    }
+
     /** Makes it leave its group and end. Thread-safe. */
     void stop() {
         stopping = true;
@@ -102,8 +117,7 @@ final class QueueMember implements Runnable {
         try (BrokerConnections connections = settings.clients()
                 .as(queue.principal())
                 .connections(queue.member().orElse(CLIENT_ID))) {
-            serve(new MemberContext(
-                    queue, Uuid.randomUuid().toString(), connections, leases, error -> refusal = error));
+            serve(new MemberContext(queue, Uuid.randomUuid().toString(), connections, leases, this::refuse));
         } catch (RuntimeException failure) {
             log.error(
                     "the member of share group {} for HTTP workers on topic {} has failed",
@@ -120,19 +134,45 @@ final class QueueMember implements Runnable {
         }
     }
 
+    private void refuse(HttpError error) {
+        refusal = error;
+        if (stored != null && (error.status() == 401 || error.status() == 403)) {
+            stored.refuseCalls(error);
+        }
+    }
+
     private static HttpError failed() {
         return HttpError.coded(
                 QueueErrors.UNAVAILABLE, "The node's member of the group has failed; the node's log has the cause");
     }
 
-    private void serve(MemberContext member) {
+    /** What a member is made of while it has its connections. */
+    private record Parts(
+            TopicLeaders topic, Membership membership, ShareFetcher fetches, LeaseCalls calls, StoredLeases stored) {}
+
+    private Parts assemble(MemberContext member) {
+        LeaseCalls calls = new LeaseCalls(member);
+        StoredLeases held = new StoredLeases(
+                member,
+                calls,
+                leaseRequests,
+                lease -> lease.receipt(settings.peers().key(), queue));
         ShareFetcher fetches = new ShareFetcher(
                 member,
                 leaseRequests,
                 lease -> new LeaseReceipt(settings.peers().ownId(), id, lease)
-                        .text(settings.peers().key(), queue));
-        TopicLeaders topic = new TopicLeaders(member, fetches::follow);
-        Membership membership = new Membership(member);
+                        .text(settings.peers().key(), queue),
+                held);
+        TopicLeaders topic = new TopicLeaders(member, (topicId, leaders) -> {
+            fetches.follow(topicId, leaders);
+            calls.follow(topicId, leaders);
+        });
+        return new Parts(topic, new Membership(member), fetches, calls, held);
+    }
+
+    private void serve(MemberContext member) {
+        Parts parts = assemble(member);
+        stored = parts.stored();
         synchronized (this) {
             polling = member.connections();
         }
@@ -140,29 +180,51 @@ final class QueueMember implements Runnable {
             while (!stopping) {
                 runInbox();
                 long nowMs = MemberContext.nowMs();
-                step(topic, membership, fetches, nowMs);
-                if (nowMs >= wantedUntilMs
+                step(parts, nowMs);
+                if (nowMs >= Math.max(wantedUntilMs, neededUntilMs)
                         && leases.isEmpty()
-                        && !fetches.isServing()
-                        && !fetches.isAcknowledging()
-                        && !membership.isMember()
+                        && parts.stored().isEmpty()
+                        && isQuiet(parts)
                         && endIfIdle()) {
                     return;
                 }
-                member.connections().poll(fetches.untilDueMs(TICK_MS, nowMs));
+                member.connections()
+                        .poll(parts.stored().untilDueMs(parts.fetches().untilDueMs(TICK_MS, nowMs), nowMs));
             }
+            end();
+            runInbox();
+            takeLeave(member, parts);
         } finally {
             end();
-            fetches.end(stopping ? QueueErrors.stopping() : failed());
+            stored = null;
+            HttpError last = stopping ? QueueErrors.stopping() : failed();
+            parts.stored().end(last);
+            parts.calls().refuseAll(last);
+            parts.fetches().end(last);
         }
-        for (long untilMs = MemberContext.nowMs() + FAREWELL_MS;
-                membership.isMember() && MemberContext.nowMs() < untilMs; ) {
-            membership.leave();
+    }
+
+    private static boolean isQuiet(Parts parts) {
+        return !parts.fetches().isServing()
+                && !parts.fetches().isAcknowledging()
+                && parts.calls().isIdle()
+                && !parts.membership().isMember();
+    }
+
+    /** Sends the verdicts that have come, and gives back what no worker has got. */
+    private void takeLeave(MemberContext member, Parts parts) {
+        parts.stored().end(QueueErrors.stopping());
+        parts.fetches().stop();
+        for (long untilMs = MemberContext.nowMs() + FAREWELL_MS; !isQuiet(parts) && MemberContext.nowMs() < untilMs; ) {
+            parts.fetches().drive(MemberContext.nowMs());
+            parts.calls().drive(MemberContext.nowMs());
+            parts.membership().leave();
             member.connections().poll(TICK_MS);
         }
     }
 
-    private void step(TopicLeaders topic, Membership membership, ShareFetcher fetches, long nowMs) {
+    private void step(Parts parts, long nowMs) {
+        ShareFetcher fetches = parts.fetches();
         leases.expire(nowMs);
         fetches.drive(nowMs);
         if (refusal != null) {
@@ -171,15 +233,26 @@ final class QueueMember implements Runnable {
         } else if (leaseRequests.size() > 0 || fetches.isServing()) {
             wantedUntilMs = queue.member().isPresent() ? Long.MAX_VALUE : nowMs + IDLE_MS;
         }
-        if (nowMs >= wantedUntilMs) {
+        // A group with leases is in use, so that nobody resets or deletes it unawares.
+        boolean wanted =
+                nowMs < wantedUntilMs || (refusal == null && !parts.stored().isEmpty());
+        if (fetches.trouble().isPresent() || parts.calls().doubts()) {
+            parts.topic().doubt();
+        }
+        if (wanted || !parts.calls().isIdle()) {
+            parts.topic().drive(nowMs);
+        }
+        if (wanted) {
+            serveWorkers(parts.topic(), parts.membership(), fetches, nowMs);
+        } else {
             fetches.releaseUntaken();
-            membership.leave();
-            return;
+            parts.membership().leave();
         }
-        if (fetches.trouble().isPresent()) {
-            topic.doubt();
-        }
-        topic.drive(nowMs);
+        parts.stored().drive(nowMs);
+        parts.calls().drive(nowMs);
+    }
+
+    private void serveWorkers(TopicLeaders topic, Membership membership, ShareFetcher fetches, long nowMs) {
         if (topic.exists()) {
             membership.stay(nowMs);
         }
@@ -188,6 +261,7 @@ final class QueueMember implements Runnable {
             nextTickMs = nowMs + TICK_MS;
             leaseRequests.expire(
                     timeMs -> unready.isEmpty() && fetches.wasEmptyAfter(timeMs),
+                    fetches.emptiness(),
                     unready.or(fetches::trouble).or(this::lackOfMemory),
                     nowMs);
         }

@@ -5,14 +5,17 @@ import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.Shares;
 import io.ottla.web.Caller;
+import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.HttpError;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -22,6 +25,8 @@ public final class Queues implements AutoCloseable {
 
     private final RestSettings settings;
     private final Shares shares;
+    private final CallPool descriptions =
+            new CallPool("ottla-rest-queue-describe", 4, 200, "This node describes too many queues; retry");
     private final SecureRandom random = new SecureRandom();
     private final Map<QueueId, QueueMember> byQueue = new HashMap<>();
     private final Map<Long, QueueMember> byId = new HashMap<>();
@@ -37,11 +42,17 @@ public final class Queues implements AutoCloseable {
      * A worker, which its caller closes.
      *
      * @param maxLeases it gets no more records while it holds so many
+     * @param leaseMs how long its leases are to last, where the partitions hold them
      * @param hasLeft whether its client has closed the connection; must not block
      */
-    public Worker worker(QueueId queue, int maxLeases, BooleanSupplier hasLeft) {
+    public Worker worker(QueueId queue, int maxLeases, OptionalInt leaseMs, BooleanSupplier hasLeft) {
         return new Worker(
-                queue, maxLeases, hasLeft, settings.readMemory().account(Caller.principal(queue.principal())));
+                queue, maxLeases, leaseMs, hasLeft, settings.readMemory().account(Caller.principal(queue.principal())));
+    }
+
+    /** The threads of the calls that describe queues. */
+    public CallPool descriptions() {
+        return descriptions;
     }
 
     /** Completes when the node has joined the worker's group, and fails as {@link #lease} does. */
@@ -57,28 +68,35 @@ public final class Queues implements AutoCloseable {
     public CompletionStage<List<ConsumerRecord<byte[], byte[]>>> lease(Worker worker, int maxRecords, long waitMs) {
         LeaseRequest leaseRequest = new LeaseRequest(worker, maxRecords, waitMs);
         worker.holds(0);
-        synchronized (this) {
-            QueueMember known = byQueue.get(worker.queue);
-            if (known == null || !known.lease(leaseRequest)) {
-                start(leaseRequest);
-            }
-        }
+        offer(worker.queue, member -> member.lease(leaseRequest), leaseRequest.result);
         return leaseRequest.result;
     }
 
-    private void start(LeaseRequest first) {
+    /** Takes a verdict to the lease's partition; see {@link StoredLeases#say}. */
+    CompletionStage<Integer> say(String principal, String group, StoredLease lease, Verdict verdict) {
+        CompletableFuture<Integer> result = new CompletableFuture<>();
+        offer(new QueueId(principal, group, lease.topic()), member -> member.say(lease, verdict, result), result);
+        return result;
+    }
+
+    /** Gives work to the queue's member, or to a new one. {@code result} fails if there can be none. */
+    private synchronized void offer(QueueId queue, Predicate<QueueMember> takes, CompletableFuture<?> result) {
+        QueueMember known = byQueue.get(queue);
+        if (known != null && takes.test(known)) {
+            return;
+        }
         if (closed) {
-            first.result.completeExceptionally(QueueErrors.stopping());
-        } else if (!shares.tryTake(Caller.principal(first.worker.queue.principal()))) {
+            result.completeExceptionally(QueueErrors.stopping());
+        } else if (!shares.tryTake(Caller.principal(queue.principal()))) {
             LimitRefusals.REST_MEMBERS.add();
-            first.result.completeExceptionally(
+            result.completeExceptionally(
                     HttpError.coded(
                             QueueErrors.TOO_MANY,
                             "This node serves " + byId.size()
                                     + " combinations of user, share group and topic, and you have your share of ottla.rest.consumer.max.instances; retry, or use another node"));
         } else {
-            QueueMember member = new QueueMember(first.worker.queue, random.nextLong() >>> 1, settings, this::forget);
-            member.lease(first);
+            QueueMember member = new QueueMember(queue, random.nextLong() >>> 1, settings, this::forget);
+            boolean unused = takes.test(member);
             Thread thread = new Thread(member, "ottla-rest-queue");
             thread.setDaemon(true);
             thread.start();
@@ -114,10 +132,11 @@ public final class Queues implements AutoCloseable {
         return member.whenLeft;
     }
 
-    /** Gives all leased records back, and leaves the groups. */
+    /** Gives back the records that its sessions hold, and leaves the groups. Stored leases run on. */
     @Override
     public synchronized void close() {
         closed = true;
+        descriptions.close();
         byId.values().forEach(QueueMember::stop);
         long untilMs = MemberContext.nowMs() + CLOSE_TIMEOUT_MS;
         try {

@@ -2,6 +2,7 @@ package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.format.RecordSize;
+import io.ottla.http.rest.queue.LastDeliveries.Locked;
 import io.ottla.http.rest.queue.state.FetchBackoff;
 import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.web.endpoint.HttpError;
@@ -36,18 +37,32 @@ final class ShareFetcher {
     /** Short, because a client that leaves during the wait is not noticed. */
     private static final int MAX_WAIT_MS = 250;
 
+    /** A leader that does not answer its first visit holds the others up for so long. */
+    private static final long VISITS_MS = 2_000;
+
     private final MemberContext member;
     private final WaitingRequests leaseRequests;
     private final Function<Lease, String> receipts;
+    private final StoredLeases stored;
+    private final LastDeliveries lastDeliveries;
     private final Map<Node, LeaderSession> sessions = new HashMap<>();
     private final Set<LeaseRequest> served = new HashSet<>();
     private Map<Node, Set<Integer>> leaders = Map.of();
     private Uuid topicId = Uuid.ZERO_UUID;
+    private Set<Node> unvisited = new HashSet<>();
+    private long visitsEndMs = Long.MAX_VALUE;
+    private boolean stopping;
 
-    ShareFetcher(MemberContext member, WaitingRequests leaseRequests, Function<Lease, String> receipts) {
+    ShareFetcher(
+            MemberContext member,
+            WaitingRequests leaseRequests,
+            Function<Lease, String> receipts,
+            StoredLeases stored) {
+        this.stored = stored;
         this.member = member;
         this.leaseRequests = leaseRequests;
         this.receipts = receipts;
+        this.lastDeliveries = new LastDeliveries(leaseRequests, this::handOver);
     }
 
     /** The topic has this id and these leaders now. */
@@ -58,6 +73,10 @@ final class ShareFetcher {
                 session.end("the topic was deleted, or its partitions have new leaders");
             }
         }
+        if (!id.equals(topicId)) {
+            unvisited = new HashSet<>(newLeaders.size() > 1 ? newLeaders.keySet() : Set.of());
+            visitsEndMs = Long.MAX_VALUE;
+        }
         topicId = id;
         leaders = newLeaders;
         leaders.keySet()
@@ -67,6 +86,7 @@ final class ShareFetcher {
 
     /** Sends acknowledgements, and replaces sessions that have ended. */
     void drive(long nowMs) {
+        lastDeliveries.drive(nowMs);
         sessions.values().forEach(session -> session.drive(nowMs));
         sessions.replaceAll((leader, session) -> session.hasEnded() && nowMs >= session.pace.dueMs()
                 ? new LeaderSession(member, topicId, leader, session.pace)
@@ -76,6 +96,9 @@ final class ShareFetcher {
     /** A leader that had records gets its share of the lease requests. Another gets one, which finds out whether it has some now. */
     void fetch(long nowMs) {
         sessions.values().forEach(this::giveOut);
+        if (!hasVisitedAll(nowMs)) {
+            return;
+        }
         List<LeaderSession> due = new ArrayList<>(sessions.values());
         due.removeIf(session -> !session.canFetch(nowMs));
         // Leaders that are equally due, as all are for a new member, come in no fixed order.
@@ -90,14 +113,40 @@ final class ShareFetcher {
                 long waitMs = flowing || sessions.size() > 1
                         ? 0
                         : Math.min(MAX_WAIT_MS, chosen.get(0).deadlineMs() - nowMs);
+                boolean busy = !lastDeliveries.mayWait(nowMs)
+                        && !leaseRequests.hasIdle()
+                        && chosen.stream().allMatch(request -> request.worker.leases > 0);
                 served.addAll(chosen);
                 session.fetch(
                         Objects.requireNonNull(leaders.get(session.leader)),
                         chosen.stream().mapToInt(LeaseRequest::wanted).sum(),
                         (int) Math.max(0, waitMs),
+                        busy,
                         () -> answered(session, chosen));
             }
         }
+    }
+
+    /**
+     * A partition chooses where a new group begins at its first fetch. So each of several leaders gets a fetch for no records, before the
+     * first record goes out. Otherwise the others would skip what is written while the worker is busy.
+     */
+    private boolean hasVisitedAll(long nowMs) {
+        visitsEndMs = Math.min(visitsEndMs, nowMs + VISITS_MS);
+        for (LeaderSession session : sessions.values()) {
+            if (unvisited.contains(session.leader) && session.isNew() && session.canFetch(nowMs)) {
+                session.fetch(
+                        Objects.requireNonNull(leaders.get(session.leader)),
+                        0,
+                        0,
+                        false,
+                        () -> unvisited.remove(session.leader));
+            }
+        }
+        return nowMs >= visitsEndMs
+                || sessions.values().stream()
+                        .noneMatch(session -> unvisited.contains(session.leader)
+                                && session.pace.trouble().isEmpty());
     }
 
     private void answered(LeaderSession session, List<LeaseRequest> chosen) {
@@ -111,9 +160,17 @@ final class ShareFetcher {
 
     /** Returns how many bytes it gave. */
     private long giveOut(LeaderSession session) {
+        FetchedRecords fetched = session.fetched();
+        lastDeliveries.drive(MemberContext.nowMs());
         long bytes = 0;
-        while (bytes < ENOUGH_BYTES && session.fetched().hasNext()) {
-            expireEarlierLease(session.fetched());
+        while (!stopping && bytes < ENOUGH_BYTES && fetched.hasNext()) {
+            expireEarlierLease(fetched);
+            if (fetched.nextIsLastDelivery()) {
+                ConsumerRecord<byte[], byte[]> record = fetched.next();
+                bytes += RecordSize.total(record);
+                lastDeliveries.place(new Locked(List.of(record), session, fetched), MemberContext.nowMs());
+                continue;
+            }
             List<LeaseRequest> next = leaseRequests.next(1, 1);
             if (next.isEmpty()) {
                 break;
@@ -125,30 +182,56 @@ final class ShareFetcher {
 
     private long give(LeaseRequest leaseRequest, LeaderSession session) {
         FetchedRecords fetched = session.fetched();
-        long untilMs = fetched.atMs + fetched.lockMs;
-        // Whole seconds of waiting shorten the lease that the worker is told.
-        int leaseMs = fetched.lockMs - (int) ((MemberContext.nowMs() - fetched.atMs) / 1_000 * 1_000);
-        List<ConsumerRecord<byte[], byte[]>> given = new ArrayList<>();
+        Worker worker = leaseRequest.worker;
+        List<ConsumerRecord<byte[], byte[]>> taken = new ArrayList<>();
         long bytes = 0;
+        worker.alone = false;
         for (int left = leaseRequest.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
             expireEarlierLease(fetched);
-            if (leaseRequest.worker.silent) {
+            if (worker.silent || fetched.nextIsLastDelivery()) {
                 break;
             }
-            ConsumerRecord<byte[], byte[]> record = fetched.next();
-            leaseRequest.worker.leases++;
-            Lease lease = member.leases()
-                    .grant(
-                            FetchedRecords.place(record),
-                            new MemberContext.Holder(leaseRequest.worker, session),
-                            untilMs);
-            given.add(new LeasedRecord(record, receipts.apply(lease), leaseMs));
-            bytes += RecordSize.total(record);
+            taken.add(fetched.next());
+            bytes += RecordSize.total(taken.get(taken.size() - 1));
         }
-        // The records and their text exist together.
-        leaseRequest.worker.holds(2 * bytes);
-        leaseRequest.result.complete(given);
+        if (taken.isEmpty()) {
+            leaseRequests.add(leaseRequest, MemberContext.nowMs());
+        } else {
+            handOver(leaseRequest, new Locked(taken, session, fetched));
+        }
         return bytes;
+    }
+
+    private void handOver(LeaseRequest leaseRequest, Locked locked) {
+        // The records and their text exist together.
+        leaseRequest.worker.holds(
+                2 * locked.records().stream().mapToLong(RecordSize::total).sum());
+        if (locked.fetch().terms.holdsLeases()) {
+            stored.grant(
+                    leaseRequest,
+                    topicId,
+                    locked.records(),
+                    place ->
+                            locked.session().acknowledgements.add(AcknowledgementBatch.release(place, place.offset())));
+        } else {
+            leaseRequest.result.complete(locked.records().stream()
+                    .map(record -> leaseOfSession(record, leaseRequest.worker, locked))
+                    .toList());
+        }
+    }
+
+    private ConsumerRecord<byte[], byte[]> leaseOfSession(
+            ConsumerRecord<byte[], byte[]> record, Worker worker, Locked locked) {
+        FetchedRecords fetched = locked.fetch();
+        // Whole seconds of waiting shorten the lease that the worker is told.
+        int leaseMs = fetched.lockMs - (int) ((MemberContext.nowMs() - fetched.atMs) / 1_000 * 1_000);
+        worker.leases++;
+        Lease lease = member.leases()
+                .grant(
+                        FetchedRecords.place(record),
+                        new MemberContext.Holder(worker, locked.session()),
+                        fetched.atMs + fetched.lockMs);
+        return new LeasedRecord(record, receipts.apply(lease), leaseMs);
     }
 
     /**
@@ -161,6 +244,7 @@ final class ShareFetcher {
 
     /** Gives back the records that no worker has taken. The end of a session would cost each a delivery. */
     void releaseUntaken() {
+        lastDeliveries.release(MemberContext.nowMs());
         sessions.values().forEach(session -> session.fetched().release());
     }
 
@@ -175,6 +259,24 @@ final class ShareFetcher {
 
     boolean wasEmptyAfter(long timeMs) {
         return sessions.values().stream().allMatch(session -> session.pace.wasEmptyAfter(timeMs));
+    }
+
+    Emptiness emptiness() {
+        return sessions.values().stream()
+                .map(session -> session.fetched().terms.emptiness())
+                .max(Comparator.naturalOrder())
+                .orElse(Emptiness.UNKNOWN);
+    }
+
+    /** Gives no more records out. The leases of its sessions end by no fault of their workers, so their deliveries do not count (G5). */
+    void stop() {
+        stopping = true;
+        releaseUntaken();
+        if (member.queue().member().isEmpty()) {
+            member.leases()
+                    .forEach((place, holder) ->
+                            holder.session().acknowledgements.add(AcknowledgementBatch.release(place, place.offset())));
+        }
     }
 
     Optional<String> trouble() {
@@ -194,6 +296,7 @@ final class ShareFetcher {
 
     /** Ends all sessions, and refuses the lease requests that they serve. */
     void end(HttpError refusal) {
+        lastDeliveries.release(MemberContext.nowMs());
         sessions.values().forEach(session -> session.end(refusal.reason()));
         sessions.clear();
         served.forEach(leaseRequest -> leaseRequest.result.completeExceptionally(refusal));

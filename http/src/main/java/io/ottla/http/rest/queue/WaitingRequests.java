@@ -51,6 +51,11 @@ final class WaitingRequests {
 
     void leaseEnded(Worker worker, long nowMs) {
         worker.leases--;
+        unpark(worker, nowMs);
+    }
+
+    /** The worker may have room again. */
+    void unpark(Worker worker, long nowMs) {
         LeaseRequest parked = worker.parked;
         if (parked != null) {
             worker.parked = null;
@@ -80,6 +85,20 @@ final class WaitingRequests {
         return next;
     }
 
+    /** Whether a worker without leases waits. */
+    boolean hasIdle() {
+        return waiting.stream().anyMatch(leaseRequest -> leaseRequest.worker.leases == 0);
+    }
+
+    /** Removes the oldest lease request of a worker without leases. */
+    Optional<LeaseRequest> nextIdle() {
+        Optional<LeaseRequest> idle = waiting.stream()
+                .filter(leaseRequest -> leaseRequest.worker.leases == 0 && !leaseRequest.worker.isGone())
+                .findFirst();
+        idle.ifPresent(waiting::remove);
+        return idle;
+    }
+
     /** Lease requests for which a fetch has brought nothing keep their turn. */
     void putBack(List<LeaseRequest> leaseRequests) {
         for (int i = leaseRequests.size() - 1; i >= 0; i--) {
@@ -97,12 +116,15 @@ final class WaitingRequests {
      *
      * @param wasEmptyAfter whether every leader was found empty after a time
      */
-    void expire(LongPredicate wasEmptyAfter, Optional<String> trouble, long nowMs) {
+    void expire(LongPredicate wasEmptyAfter, Emptiness why, Optional<String> trouble, long nowMs) {
         Predicate<LeaseRequest> ends = leaseRequest -> {
             if (leaseRequest.worker.isClosed()
                     || (nowMs >= leaseRequest.deadlineMs() && wasEmptyAfter.test(leaseRequest.sinceMs()))) {
+                leaseRequest.worker.gotNothing(why);
                 leaseRequest.endEmpty();
             } else if (leaseRequest.isOutOfPatience(nowMs)) {
+                // Only a quota keeps the node from asking a leader for so long.
+                leaseRequest.worker.gotNothing(Emptiness.THROTTLED);
                 trouble.ifPresentOrElse(
                         reason -> leaseRequest.result.completeExceptionally(
                                 HttpError.coded(QueueErrors.UNAVAILABLE, "The queue cannot be read now: " + reason)),

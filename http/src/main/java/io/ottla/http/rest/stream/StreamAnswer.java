@@ -16,7 +16,6 @@ import akka.http.javadsl.model.ws.TextMessage;
 import akka.http.javadsl.model.ws.WebSocketUpgrade;
 import akka.japi.Pair;
 import akka.stream.javadsl.Flow;
-import akka.stream.javadsl.Sink;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats;
@@ -29,6 +28,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -40,6 +42,9 @@ public final class StreamAnswer {
     private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(15);
     private static final ByteString EVENT_COMMENT = ByteString.fromString(":\n\n");
     private static final ByteString EMPTY_LINE = ByteString.fromString("\n");
+
+    private static final int MAX_OPEN_ANSWERS = 64;
+    private static final int MAX_TEXT_CHARS = 64 * 1024;
 
     private StreamAnswer() {}
 
@@ -76,13 +81,22 @@ public final class StreamAnswer {
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answer(call, positions, format, records, false);
+        return answer(call, positions, format, records, false, StreamAnswer::noAnswer);
     }
 
     /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */
     public static HttpResponse explained(
             Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answer(call, Optional.empty(), format, records, true);
+        return answering(call, format, records, StreamAnswer::noAnswer);
+    }
+
+    /** The same, where the texts that a client sends on a WebSocket may get answers among the records. */
+    public static HttpResponse answering(
+            Call call,
+            ChosenFormats format,
+            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
+            Function<String, CompletionStage<Optional<String>>> answers) {
+        return answer(call, Optional.empty(), format, records, true, answers);
     }
 
     private static HttpResponse answer(
@@ -90,7 +104,8 @@ public final class StreamAnswer {
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
-            boolean explains) {
+            boolean explains,
+            Function<String, CompletionStage<Optional<String>>> answers) {
         var limited = limited(call, records);
         call.reserveStream();
         Optional<WebSocketUpgrade> upgrade = call.request().getAttribute(AttributeKeys.webSocketUpgrade);
@@ -98,10 +113,14 @@ public final class StreamAnswer {
             Source<Message, NotUsed> texts = limited.mapConcat(some -> some)
                     .via(Rendering.each(call, format, record -> TextMessage.create(text(format, record))));
             Source<Message, NotUsed> messages = explains ? StreamGuard.explainedMessages(texts) : texts;
+            Source<Message, ?> tracked = call.exchange().delivery().track(messages.via(StreamGuard.messages(call)));
             return upgrade.get()
-                    .handleMessagesWith(Flow.fromSinkAndSourceCoupled(
-                            Sink.<Message>foreach(message -> message.asTextMessage()),
-                            call.exchange().delivery().track(messages.via(StreamGuard.messages(call)))));
+                    .handleMessagesWith(Flow.<Message>create()
+                            .flatMapConcat(StreamAnswer::textOf)
+                            .mapAsyncUnordered(MAX_OPEN_ANSWERS, answers::apply)
+                            .<Message>mapConcat(answer -> answer.<Message>map(TextMessage::create).stream()
+                                    .toList())
+                            .merge(tracked, true));
         }
         MediaType preferred = call.preferred(List.of(LINES.mediaType(), EVENTS.mediaType()))
                 .orElseThrow(() -> HttpError.of(406, "HTTP 406 Not Acceptable"));
@@ -112,6 +131,19 @@ public final class StreamAnswer {
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
                 .withEntity(HttpEntities.createChunked(
                         asEvents ? EVENTS : LINES, explains ? StreamGuard.explained(bytes, asEvents) : bytes));
+    }
+
+    private static CompletionStage<Optional<String>> noAnswer(String unusedText) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** The beginning of a text. A binary message is read and dropped. */
+    private static Source<String, ?> textOf(Message message) {
+        return message.isText()
+                ? message.asTextMessage()
+                        .getStreamedText()
+                        .fold("", (head, more) -> head.length() < MAX_TEXT_CHARS ? head + more : head)
+                : message.asBinaryMessage().getStreamedData().mapConcat(bytes -> List.<String>of());
     }
 
     private static Source<ByteString, NotUsed> events(

@@ -6,6 +6,7 @@ import akka.http.javadsl.model.headers.CacheControl;
 import akka.http.javadsl.model.headers.CacheDirectives;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
+import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.ChosenFormats;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,14 +38,13 @@ import org.apache.kafka.common.acl.AclOperation;
 
 /** A topic as a work queue: workers lease its records on any node, and acknowledge them by their receipts on any node. */
 final class QueueEndpoints {
-    private static final String GROUP = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}";
+    static final String GROUP = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}";
+    private static final String KIND = "KafkaLeasedRecord";
     private static final long DEFAULT_WAIT_MS = 20_000;
     private static final long MAX_WAIT_MS = 50_000;
     private static final int MAX_RECORDS = 500;
     private static final int MAX_ACKNOWLEDGEMENTS = 1_000;
     private static final int MAX_NAME_CHARS = 8_000;
-    private static final List<AcknowledgeType> TYPES =
-            List.of(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT, AcknowledgeType.RENEW);
 
     private final ClusterAccess cluster;
     private final Queues queues;
@@ -60,11 +61,12 @@ final class QueueEndpoints {
 
     List<Endpoint> endpoints() {
         List<Endpoint> all = new ArrayList<>();
+        all.add(new QueueDescription(cluster, queues.descriptions()).endpoint());
         all.add(Endpoint.get(
                         GROUP + "/topics/{topic_name}/records",
                         "Lease records of a queue, once or as a stream",
                         cluster.in(this::lease))
-                .asking("timeout_ms", "max_records", "limit", "key_format", "value_format")
+                .asking("timeout_ms", "max_records", Verdicts.LEASE_MS, "limit", "key_format", "value_format")
                 .answering("KafkaLeasedRecordList"));
         all.add(Endpoint.post(
                         GROUP + "/acknowledgements",
@@ -72,12 +74,13 @@ final class QueueEndpoints {
                         cluster.writing(this::acknowledgeAll))
                 .taking("ReceiptsRequest")
                 .answering("KafkaReceiptOutcomeList"));
-        for (AcknowledgeType type : TYPES) {
+        for (AcknowledgeType type : Verdicts.TYPES) {
             String verb = type.name().toLowerCase(Locale.ROOT);
             all.add(Endpoint.post(
                             GROUP + "/receipts/{receipt}/" + verb,
                             type.name().charAt(0) + verb.substring(1) + " one leased record",
                             cluster.in((call, links) -> acknowledgeOne(call, links, type)))
+                    .asking(Verdicts.takenBy(type).toArray(String[]::new))
                     .answering("KafkaReceiptOutcome"));
         }
         return all;
@@ -89,6 +92,7 @@ final class QueueEndpoints {
         long waitMs = GroupMembers.bounded(call, "timeout_ms", DEFAULT_WAIT_MS, 0, MAX_WAIT_MS);
         int maxRecords = (int) GroupMembers.bounded(call, "max_records", 1, 1, MAX_RECORDS);
         long limit = StreamAnswer.limit(call);
+        OptionalInt leaseMs = Verdicts.leaseMs(call);
         check(call, queue);
         if (call.exchange().isHead()) {
             return CompletableFuture.completedFuture(Json.empty(200));
@@ -96,12 +100,15 @@ final class QueueEndpoints {
         // A long poll takes a stream's place, so that waiting workers cannot lock out acknowledgements and producers.
         call.reserveStream();
         Delivery delivery = call.exchange().delivery();
-        Worker worker = queues.worker(queue, maxRecords, delivery::isClientGone);
+        Worker worker = queues.worker(queue, maxRecords, leaseMs, delivery::isClientGone);
         delivery.finished().whenComplete((state, failure) -> worker.close());
         Executor elsewhere = call.system().executionContext();
         if (StreamAnswer.isWanted(call)) {
             return queues.join(worker)
-                    .thenApplyAsync(joined -> StreamAnswer.explained(call, format, records(worker, limit)), elsewhere);
+                    .thenApplyAsync(
+                            joined -> StreamAnswer.answering(
+                                    call, format, records(worker, limit), text -> onSocket(call, links, text)),
+                            elsewhere);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");
         return queues.lease(worker, (int) Math.min(maxRecords, limit), waitMs)
@@ -109,9 +116,34 @@ final class QueueEndpoints {
                         records -> Rendering.of(
                                 call,
                                 format,
-                                () -> RecordPage.response("KafkaLeasedRecord", self, format, records)
+                                () -> (records.isEmpty()
+                                                ? nothing(self, worker)
+                                                : RecordPage.response(KIND, self, format, records))
                                         .addHeader(CacheControl.create(CacheDirectives.NO_STORE))),
                         elsewhere);
+    }
+
+    private static HttpResponse nothing(String self, Worker worker) {
+        return Json.response(
+                200,
+                Resources.list(KIND, self, List.of())
+                        .put("empty_reason", worker.emptiness().label()));
+    }
+
+    /** The outcome of a verdict, with its receipt. Other messages get no answer, because clients send them to keep a socket open. */
+    private CompletionStage<Optional<String>> onSocket(Call call, Links links, String text) {
+        if (!text.contains("receipt")) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        JsonNode entry = Json.parse(ByteString.fromString(text)).orElseGet(Json::object);
+        CompletionStage<ObjectNode> outcome;
+        try {
+            outcome = send(call, links, List.of(Verdicts.of(entry))).thenApply(outcomes -> outcomes.get(0));
+        } catch (HttpError malformed) {
+            outcome = CompletableFuture.completedFuture(Acknowledgements.refused(malformed));
+        }
+        return outcome.thenApply(answer -> Optional.of(
+                answer.put("receipt", entry.path("receipt").asText()).toString()));
     }
 
     private static void check(Call call, QueueId queue) {
@@ -137,7 +169,11 @@ final class QueueEndpoints {
     }
 
     private CompletionStage<HttpResponse> acknowledgeOne(Call call, Links links, AcknowledgeType type) {
-        return send(call, links, List.of(new Said(call.parameter("receipt"), type)))
+        return call.body()
+                .thenCompose(bytes -> send(
+                        call,
+                        links,
+                        List.of(Verdicts.of(call, type, Json.parse(bytes).orElseGet(Json::object)))))
                 .thenApply(outcomes -> {
                     ObjectNode outcome = outcomes.get(0);
                     if (outcome.has("message")) {
@@ -152,7 +188,7 @@ final class QueueEndpoints {
     private CompletionStage<HttpResponse> acknowledgeAll(Call call, Links links, JsonNode body) {
         List<Said> all = new ArrayList<>();
         for (JsonNode entry : Fields.requiredList(body, "acknowledgements")) {
-            all.add(new Said(Fields.requiredText(entry, "receipt"), AcknowledgementRequest.type(entry, TYPES)));
+            all.add(Verdicts.of(entry));
         }
         if (all.size() > MAX_ACKNOWLEDGEMENTS) {
             throw Fields.mustBe("acknowledgements", "a list of at most " + MAX_ACKNOWLEDGEMENTS);

@@ -35,7 +35,7 @@ class AcquiredRecordsTest {
                 .setRecords(batch.build())
                 .setAcquiredRecords(List.of(range(1, 5, 1), range(8, 9, 2), range(11, 12, 1), range(21, 22, 1)));
 
-        AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add);
+        AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add, (first, last) -> {});
 
         assertThat(Stream.generate(acquired::next)
                         .takeWhile(Objects::nonNull)
@@ -65,7 +65,7 @@ class AcquiredRecordsTest {
                 .setRecords(MemoryRecords.readableRecords(batches.flip()))
                 .setAcquiredRecords(List.of(range(0, 4, 1)));
 
-        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add)) {
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add, (first, last) -> {})) {
             assertThat(acquired.next()).isInstanceOf(OversizedRecord.class);
 
             assertThat(Stream.generate(acquired::next)
@@ -84,7 +84,7 @@ class AcquiredRecordsTest {
                 .setRecords(damaged)
                 .setAcquiredRecords(List.of(range(0, 0, 1)));
 
-        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add)) {
+        try (AcquiredRecords acquired = new AcquiredRecords("t", answer, acknowledgements::add, (first, last) -> {})) {
             assertThatThrownBy(acquired::next).isInstanceOf(KafkaException.class);
 
             assertThat(acquired.next()).isNull();
@@ -96,7 +96,7 @@ class AcquiredRecordsTest {
         var answer = new ShareFetchResponseData.PartitionData()
                 .setRecords(batch(valueBytes, offsets))
                 .setAcquiredRecords(List.of(range));
-        return new AcquiredRecords("t", answer, acknowledgements::add);
+        return new AcquiredRecords("t", answer, acknowledgements::add, (first, last) -> {});
     }
 
     private static MemoryRecords batch(int valueBytes, long... offsets) {

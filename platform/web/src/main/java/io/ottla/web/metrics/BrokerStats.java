@@ -309,6 +309,21 @@ public interface BrokerStats {
      *
      * @param committedOffset for a share group, its start offset
      * @param lag records up to the high watermark that are not committed or acknowledged yet; empty if the partition's leader did not answer
+     * @param jobs of a share group, from level 4
      */
-    record GroupOffset(String group, String topic, int partition, long committedOffset, OptionalLong lag) {}
+    record GroupOffset(
+            String group, String topic, int partition, long committedOffset, OptionalLong lag, Optional<Jobs> jobs) {
+        /** The offset of a group that is no queue. */
+        public GroupOffset(String group, String topic, int partition, long committedOffset, OptionalLong lag) {
+            this(group, topic, partition, committedOffset, lag, Optional.empty());
+        }
+    }
+
+    /**
+     * The records of a queue's partition.
+     *
+     * @param oldestAgeMs 0 without an unfinished record; empty while it cannot be read
+     * @param dropped those that have ended without being accepted, by cause
+     */
+    record Jobs(long waiting, long held, long delayed, OptionalLong oldestAgeMs, Map<String, Long> dropped) {}
 }

@@ -3,6 +3,7 @@ package io.ottla.web.metrics;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
 import io.ottla.web.metrics.BrokerStats.GroupOffset;
 import io.ottla.web.metrics.BrokerStats.Groups;
+import io.ottla.web.metrics.BrokerStats.Jobs;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
     private static final String COUNT = "kafka_coordinator_group_groupmetadatamanager_numgroups";
     private static final String COORDINATOR = "kafka_server_group_coordinator_metrics_";
     private static final String GROUP = "kafka_consumergroup_";
+    private static final String QUEUE = "ottla_queue_jobs_";
     private static final Comparator<GroupOffset> ORDER = Comparator.comparing(GroupOffset::group)
             .thenComparing(GroupOffset::topic)
             .thenComparing(GroupOffset::partition);
@@ -31,6 +33,23 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
                 .gaugeIfKnown(GROUP + "lag", "Records a group has not committed yet", offsets, GroupOffset::lag)
                 .gauge(GROUP + "current_offset_sum", "Committed offsets of a topic", topics, GroupFamilies::offsetSum)
                 .gaugeIfKnown(GROUP + "lag_sum", "Lag in all partitions of a topic", topics, GroupFamilies::lagSum);
+        gatherQueues(families, offsets);
+    }
+
+    private static void gatherQueues(Families families, Map<Labels, GroupOffset> offsets) {
+        Map<Labels, Jobs> queues = new LinkedHashMap<>();
+        Map<Labels, Long> ages = new LinkedHashMap<>();
+        Map<Labels, Long> dropped = new LinkedHashMap<>();
+        offsets.forEach((labels, offset) -> offset.jobs().ifPresent(jobs -> {
+            queues.put(labels, jobs);
+            jobs.oldestAgeMs().ifPresent(ms -> ages.put(labels, ms));
+            jobs.dropped().forEach((cause, count) -> dropped.put(labels.add("cause", cause), count));
+        }));
+        families.gauge(QUEUE + "waiting", "Jobs that may be delivered now", queues, Jobs::waiting)
+                .gauge(QUEUE + "held", "Jobs that workers hold", queues, Jobs::held)
+                .gauge(QUEUE + "delayed", "Jobs that wait for their next delivery", queues, Jobs::delayed)
+                .gauge(QUEUE + "oldest_age_seconds", "Age of the oldest unfinished job", ages, ms -> ms / 1000.0)
+                .counter(QUEUE + "dropped", "Jobs that have ended without being accepted", dropped, Long::doubleValue);
     }
 
     private static void gatherCounts(Families families, GroupCounts counts) {

@@ -142,7 +142,13 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
                         new GroupOffset("readers", "t0", 7, 901, OptionalLong.of(902)),
                         new GroupOffset("readers", "t0", 8, 903, OptionalLong.empty()),
                         new GroupOffset("readers", "t1", 0, 1, OptionalLong.of(10)),
-                        new GroupOffset("readers", "t1", 1, 2, OptionalLong.of(20))));
+                        new GroupOffset(
+                                "readers",
+                                "t1",
+                                1,
+                                2,
+                                OptionalLong.of(20),
+                                Optional.of(new Jobs(11, 4, 5, OptionalLong.of(1_500), Map.of("rejected", 7L))))));
     }
 
     @Override

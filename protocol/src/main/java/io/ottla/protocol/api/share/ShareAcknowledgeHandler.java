@@ -15,8 +15,11 @@ import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.Countdown;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.outbound.ShareTags;
 import io.ottla.protocol.partition.LeaderHints;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,18 +48,20 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     public void handle(
             RequestContext context, ShareAcknowledgeRequestData request, Reply<ShareAcknowledgeResponseData> reply) {
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
-        if (isReminder(cluster, request)) {
+        if (isOfNode(cluster, request)) {
             context.connection().servesCluster();
-            request.topics()
-                    .forEach(topic -> topic.partitions()
-                            .forEach(partition -> broker.shares()
-                                    .resume(new SharePartitionId(
-                                            request.groupId(), topic.topicId(), partition.partitionIndex()))));
-            reply.complete(new ShareAcknowledgeResponseData());
+            answerNode(request, reply);
+            return;
+        }
+        Optional<GroupError> refusal = ShareAccess.refusal(cluster, request.groupId(), request.memberId());
+        if (refusal.isEmpty()
+                && ShareTags.of(request, 1)
+                        .filter(field -> field.get() == ShareTags.LEASES)
+                        .isPresent()) {
+            new LeaseExchange(cluster, context.caller().principal().toString(), request).start(reply);
             return;
         }
         broker.shares().counters().add(ShareCounters.Event.ACKNOWLEDGE, 1);
-        Optional<GroupError> refusal = ShareAccess.refusal(cluster, request.groupId(), request.memberId());
         Errors error;
         if (refusal.isPresent()) {
             error = refusal.get().error();
@@ -77,8 +82,27 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         }
     }
 
-    /** Whether a share coordinator reminds this node of dead letters. No client sends a request without a member and a session. */
-    private static boolean isReminder(ClusterView cluster, ShareAcknowledgeRequestData request) {
+    /** Another node asks for a share partition's figures, or reminds this one of dead letters and leases. */
+    private void answerNode(ShareAcknowledgeRequestData request, Reply<ShareAcknowledgeResponseData> reply) {
+        List<SharePartitionId> named = request.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(one -> new SharePartitionId(request.groupId(), topic.topicId(), one.partitionIndex())))
+                .toList();
+        ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData();
+        Optional<ByteBuffer> question = ShareTags.of(request, 2).filter(field -> field.get() == ShareTags.FIGURES);
+        if (question.isPresent() && named.size() == 1) {
+            broker.shares()
+                    .figuresHere(named.get(0), question.get().get() != 0)
+                    .thenAccept(figures -> reply.complete(
+                            figures.map(found -> ShareTags.put(response, found)).orElse(response)));
+        } else {
+            named.forEach(broker.shares()::resume);
+            reply.complete(response);
+        }
+    }
+
+    /** No client sends a request without a member and a session. */
+    private static boolean isOfNode(ClusterView cluster, ShareAcknowledgeRequestData request) {
         return request.memberId() == null
                 && request.shareSessionEpoch() == ShareSession.OPEN
                 && request.groupId() != null

@@ -7,6 +7,7 @@ import io.ottla.coordinators.delivery.ShareFetch;
 import io.ottla.coordinators.delivery.SharePartitionHandle;
 import io.ottla.coordinators.delivery.ShareSession;
 import io.ottla.coordinators.delivery.state.Demand;
+import io.ottla.coordinators.delivery.state.Emptiness;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClientConnection;
@@ -16,9 +17,12 @@ import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.metrics.TrafficMetrics;
+import io.ottla.protocol.outbound.ShareTags;
 import io.ottla.protocol.partition.LeaderHints;
 import io.ottla.storage.LogSlice;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,14 @@ final class ShareFetchExchange {
     /** A session may name topics that this node has not heard of yet, but not without bound. */
     private static final int MAX_UNKNOWN_PARTITIONS = 1_000;
 
+    /** The bits with which the REST proxy asks for records without the rest of their batches, and says that it makes leases of them. */
+    private static final int WANTS_CUT = 1;
+
+    private static final int WANTS_LEASES = 2;
+
+    /** All workers of the REST proxy's fetch hold records. */
+    private static final int IS_BUSY = 4;
+
     private final ClusterView cluster;
     private final Broker broker;
     private final TrafficMetrics traffic;
@@ -54,6 +66,9 @@ final class ShareFetchExchange {
     private final Map<SharePartitionId, ShareAcknowledgements> named = new LinkedHashMap<>();
     private final Map<SharePartitionId, Part> parts = new LinkedHashMap<>();
     private final List<ClientConnection.Cancellable> timers = new ArrayList<>(2);
+    private final Optional<Byte> wishes;
+    private final boolean forLeases;
+    private boolean throttled;
 
     private record Part(ShareTarget target, PartitionData answer) {}
 
@@ -71,6 +86,9 @@ final class ShareFetchExchange {
         this.session = session;
         this.request = request;
         this.reply = reply;
+        this.wishes = ShareTags.of(request, 1).map(ByteBuffer::get);
+        this.forLeases =
+                (wishes.orElse((byte) 0) & WANTS_LEASES) != 0 && session.rules().atLevel4();
     }
 
     /** Runs on the event loop, as the session's request. */
@@ -97,6 +115,7 @@ final class ShareFetchExchange {
         boolean fetches = !request.isRenewAck()
                 && request.shareSessionEpoch() != ShareSession.CLOSE
                 && context.quota().admitFetch(0);
+        throttled = !fetches;
         List<Part> fetched = fetches ? inTurn.stream().map(this::part).toList() : List.of();
         if (inTurn.size() > MAX_UNKNOWN_PARTITIONS
                 && inTurn.stream().filter(this::isUnknown).count() > MAX_UNKNOWN_PARTITIONS) {
@@ -155,10 +174,17 @@ final class ShareFetchExchange {
                 Math.min(
                         broker.settings().get().getInt("fetch.max.bytes"),
                         context.quota().maxFetchBytes()));
-        Demand demand =
-                new Demand(request.memberId(), request.maxRecords(), request.shareAcquireMode() == RECORD_LIMIT);
+        Demand demand = new Demand(
+                request.memberId(),
+                request.maxRecords(),
+                request.shareAcquireMode() == RECORD_LIMIT,
+                forLeases,
+                (wishes.orElse((byte) 0) & IS_BUSY) != 0);
+        boolean cut = (wishes.orElse((byte) 0) & WANTS_CUT) != 0;
         ShareFetch fetch = new ShareFetch(
-                handles(targets.stream()), new FetchBudget(demand, request.minBytes(), maxBytes, true), results -> {
+                handles(targets.stream()),
+                new FetchBudget(demand, request.minBytes(), maxBytes, true, cut),
+                results -> {
                     results.forEach(this::note);
                     if (results.isEmpty()) {
                         targets.forEach(this::noteBlockage);
@@ -191,6 +217,8 @@ final class ShareFetchExchange {
         LogSlice records = delivered.records();
         if (records != null) {
             answer.setRecords(new SliceRecords(records));
+        } else if (delivered.cut() != null) {
+            answer.setRecords(delivered.cut());
         }
         delivered
                 .acquired()
@@ -241,6 +269,7 @@ final class ShareFetchExchange {
         context.quota().chargeFetch(bytes);
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(session.lockMs());
         response.responses().addAll(topics.values());
+        wishes.ifPresent(any -> ShareTags.put(response, terms()));
         hints.forEachBroker(
                 context.caller(),
                 hinted -> response.nodeEndpoints()
@@ -251,6 +280,19 @@ final class ShareFetchExchange {
                                 .setRack(hinted.rack().orElse(null))));
         reply.complete(response);
         context.connection().eventLoop().execute(() -> timers.forEach(ClientConnection.Cancellable::cancel));
+    }
+
+    /** Tells the REST proxy whether the records are to become leases, the delivery limit, and why there may be none. */
+    private byte[] terms() {
+        Emptiness emptiness = handles(parts.values().stream().map(Part::target)).stream()
+                .map(SharePartitionHandle::emptiness)
+                .max(Comparator.naturalOrder())
+                .orElse(Emptiness.NO_RECORDS);
+        return ByteBuffer.allocate(2 + Integer.BYTES)
+                .put((byte) (forLeases ? 1 : 0))
+                .putInt(session.rules().deliveryLimit())
+                .put((throttled ? Emptiness.THROTTLED : emptiness).code())
+                .array();
     }
 
     private void finish(Part part, LeaderHints hints) {

@@ -12,6 +12,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.outbound.ShareTags;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -40,6 +41,7 @@ final class ShareOffsetsOfGroup {
     private final DescribeShareGroupOffsetsResponseGroup group;
     private final Runnable done;
     private final List<Wanted> wanted = new ArrayList<>();
+    private PartitionSet added = PartitionSet.EMPTY;
 
     private record Wanted(
             SharePartitionId id,
@@ -69,7 +71,8 @@ final class ShareOffsetsOfGroup {
             refuse(refusal.get());
             return;
         }
-        PartitionSet all = description.initialized();
+        added = broker.shares().isAtLevel4() ? description.added() : PartitionSet.EMPTY;
+        PartitionSet all = description.initialized().plus(added);
         for (Uuid id : all.topics()) {
             cluster.image()
                     .topics()
@@ -120,6 +123,8 @@ final class ShareOffsetsOfGroup {
                                 ends.get(wanted.get(i).partition()));
                     }
                 }))
+                .thenCompose(filled -> CompletableFuture.allOf(
+                        wanted.stream().map(this::addFigures).toArray(CompletableFuture<?>[]::new)))
                 .whenComplete((unused, failure) -> {
                     if (failure == null) {
                         done.run();
@@ -127,6 +132,18 @@ final class ShareOffsetsOfGroup {
                         refuse(new GroupError(Errors.COORDINATOR_NOT_AVAILABLE, Optional.empty()));
                     }
                 });
+    }
+
+    /** From level 4 the leader counts, because it knows what retention has removed. */
+    private CompletableFuture<?> addFigures(Wanted one) {
+        boolean isAdded = added.contains(one.id().topicId(), one.id().partition());
+        return broker.shares()
+                .figures(one.id(), isAdded)
+                .toCompletableFuture()
+                .completeOnTimeout(Optional.empty(), LEADER_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .thenAccept(found -> found.ifPresent(figures -> ShareTags.put(one.answer(), figures)
+                        .setLag(figures.lag())
+                        .setStartOffset(Math.max(0, one.answer().startOffset()))));
     }
 
     /** A partition whose leader does not answer has a start offset, and no lag. */

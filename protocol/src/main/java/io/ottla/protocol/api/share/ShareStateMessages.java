@@ -6,6 +6,8 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.protocol.outbound.ShareTags;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +47,10 @@ final class ShareStateMessages {
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> new StateRequest.Read(
                                 new SharePartitionId(request.groupId(), topic.topicId(), partition.partition()),
-                                partition.leaderEpoch())));
+                                partition.leaderEpoch(),
+                                ShareTags.of(partition, Long.BYTES)
+                                        .map(ByteBuffer::getLong)
+                                        .orElse(0L))));
     }
 
     static Stream<StateRequest> requests(WriteShareGroupStateRequestData request) {
@@ -53,13 +58,14 @@ final class ShareStateMessages {
                 .flatMap(topic -> topic.partitions().stream()
                         .map(partition -> new StateRequest.Write(
                                 new SharePartitionId(request.groupId(), topic.topicId(), partition.partition()),
-                                new StoredState(
-                                        partition.stateEpoch(),
-                                        partition.leaderEpoch(),
-                                        partition.startOffset(),
-                                        partition.stateBatches().stream()
-                                                .map(ShareStateMessages::batch)
-                                                .toList()))));
+                                ShareTags.state(partition)
+                                        .orElseGet(() -> new StoredState(
+                                                partition.stateEpoch(),
+                                                partition.leaderEpoch(),
+                                                partition.startOffset(),
+                                                partition.stateBatches().stream()
+                                                        .map(ShareStateMessages::batch)
+                                                        .toList())))));
     }
 
     /** An unknown state becomes one that cannot be stored either. */
@@ -104,7 +110,8 @@ final class ShareStateMessages {
                         (topic, partitions) -> new ReadShareGroupStateResponseData.ReadStateResult()
                                 .setTopicId(topic)
                                 .setPartitions(partitions),
-                        (number, answer) -> new ReadShareGroupStateResponseData.PartitionResult()
+                        (number, answer) -> ShareTags.put(
+                                        new ReadShareGroupStateResponseData.PartitionResult(), answer.state())
                                 .setPartition(number)
                                 .setErrorCode(answer.error().code())
                                 .setStateEpoch(answer.state().stateEpoch())
@@ -153,7 +160,8 @@ final class ShareStateMessages {
                         (topic, partitions) -> new ReadShareGroupStateSummaryResponseData.ReadStateSummaryResult()
                                 .setTopicId(topic)
                                 .setPartitions(partitions),
-                        (number, answer) -> new ReadShareGroupStateSummaryResponseData.PartitionResult()
+                        (number, answer) -> ShareTags.put(
+                                        new ReadShareGroupStateSummaryResponseData.PartitionResult(), answer.state())
                                 .setPartition(number)
                                 .setErrorCode(answer.error().code())
                                 .setStateEpoch(answer.state().stateEpoch())

@@ -27,20 +27,25 @@ record ShareTarget(
         boolean isNew) {
     /** Finds the share partition, with the caller's rights. */
     static ShareTarget find(ClusterView cluster, ShareSession session, SharePartitionId id) {
-        TopicImage topic = cluster.image().topics().topic(id.topicId()).orElse(null);
-        if (topic == null) {
-            return refused(id, "", Errors.UNKNOWN_TOPIC_ID);
-        }
-        if (!cluster.allows(Operation.READ, Resource.topic(topic.name()))) {
-            return refused(id, topic.name(), Errors.TOPIC_AUTHORIZATION_FAILED);
-        }
-        Lookup lookup = new Replicas(cluster.broker().partitions()).leader(topic, id.partition(), Replicas.ANY_EPOCH);
+        String topic = cluster.image().topics().name(id.topicId()).orElse("");
+        Lookup lookup = leader(cluster, id);
         if (lookup instanceof Lookup.Refused refusal) {
-            return refused(id, topic.name(), refusal.error());
+            return refused(id, topic, refusal.error());
         }
         return session.reach(id, ((Lookup.Leader) lookup).handle())
-                .map(reached -> new ShareTarget(id, topic.name(), Errors.NONE, reached.handle(), reached.isNew()))
-                .orElseGet(() -> refused(id, topic.name(), Errors.NOT_LEADER_OR_FOLLOWER));
+                .map(reached -> new ShareTarget(id, topic, Errors.NONE, reached.handle(), reached.isNew()))
+                .orElseGet(() -> refused(id, topic, Errors.NOT_LEADER_OR_FOLLOWER));
+    }
+
+    /** Finds the replica that leads it here, with the caller's rights. */
+    static Lookup leader(ClusterView cluster, SharePartitionId id) {
+        TopicImage topic = cluster.image().topics().topic(id.topicId()).orElse(null);
+        if (topic == null) {
+            return new Lookup.Refused(Errors.UNKNOWN_TOPIC_ID);
+        }
+        return cluster.allows(Operation.READ, Resource.topic(topic.name()))
+                ? new Replicas(cluster.broker().partitions()).leader(topic, id.partition(), Replicas.ANY_EPOCH)
+                : new Lookup.Refused(Errors.TOPIC_AUTHORIZATION_FAILED);
     }
 
     private static ShareTarget refused(SharePartitionId id, String topic, Errors error) {

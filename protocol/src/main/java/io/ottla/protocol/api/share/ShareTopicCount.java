@@ -13,7 +13,12 @@ final class ShareTopicCount {
 
     /** Notes how one partition has fared. */
     void note(ShareTarget target, short errorCode) {
-        failedByTopic.merge(target.topic(), errorCode != Errors.NONE.code(), Boolean::logicalOr);
+        note(target.topic(), errorCode);
+    }
+
+    /** The same by its topic's name, which is empty for an unknown one. */
+    void note(String topic, short errorCode) {
+        failedByTopic.merge(topic, errorCode != Errors.NONE.code(), Boolean::logicalOr);
     }
 
     /** Counts a fetch. The node's total is counted when a request arrives. */
@@ -26,7 +31,7 @@ final class ShareTopicCount {
         count(shares, Event.ACKNOWLEDGE, Event.FAILED_ACKNOWLEDGE);
     }
 
-    /** Counts the acknowledgement that a fetch has carried, if it has. */
+    /** Counts the acknowledgement that a fetch or a call on leases has carried, if it has. */
     void countCarriedAcknowledgement(ShareDelivery shares) {
         if (!failedByTopic.isEmpty()) {
             shares.counters().add(Event.ACKNOWLEDGE, 1);

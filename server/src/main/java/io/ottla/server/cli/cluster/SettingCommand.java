@@ -1,5 +1,6 @@
 package io.ottla.server.cli.cluster;
 
+import io.ottla.clients.admin.DeadLetterTopic;
 import io.ottla.clients.admin.Settings;
 import io.ottla.clients.admin.Units;
 import io.ottla.server.cli.command.CommandGroup;
@@ -136,6 +137,14 @@ public final class SettingCommand extends CommandGroup {
             settings.set(plain);
         });
         console.out().println("set " + Words.count(values.size(), "setting") + " of " + scope.owner());
+        String letters = values.getOrDefault(DeadLetterTopic.SETTING, "").strip();
+        if (scope.group != null && !letters.isEmpty()) {
+            try (Admin admin = cluster.admin()) {
+                DeadLetterTopic.obstacle(admin, letters)
+                        .ifPresent(why -> console.err()
+                                .println("warning: failed records will wait, because " + letters + " " + why));
+            }
+        }
     }
 
     @Command(

@@ -1,6 +1,8 @@
 package io.ottla.server.cli.group;
 
+import io.ottla.clients.ClusterClients;
 import io.ottla.clients.admin.DescribedGroup;
+import io.ottla.clients.admin.QueueCounts;
 import io.ottla.clients.admin.StreamsTopics;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -8,11 +10,13 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -53,13 +57,22 @@ final class GroupDescribeCommand implements Callable<Integer> {
                 groups.add(GroupReport.of(
                         admin,
                         group,
-                        group.isShared()
-                                ? deliveries.of(cluster, admin, name, console)
-                                : partition -> Optional.empty()));
+                        group.isShared() ? deliveries.of(cluster, admin, name, console) : partition -> Optional.empty(),
+                        group.isShared() ? jobs(name) : List.of()));
             }
             output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
         }
         return 0;
+    }
+
+    private List<QueueCounts.Partition> jobs(String group) {
+        Map<String, Object> settings = cluster.clientSettings(Map.of());
+        try (ClusterClients clients = new ClusterClients(String.valueOf(settings.get("bootstrap.servers")), settings)) {
+            return QueueCounts.read(clients, "ottla-cli", group);
+        } catch (KafkaException failure) {
+            console.err().println("The counts of jobs are unknown: " + failure.getMessage());
+            return List.of();
+        }
     }
 
     private static String whyNotReady(Admin admin, DescribedGroup group) {

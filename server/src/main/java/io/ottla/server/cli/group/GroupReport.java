@@ -4,6 +4,7 @@ import io.ottla.clients.admin.DeadLetterTopic;
 import io.ottla.clients.admin.DescribedGroup;
 import io.ottla.clients.admin.GroupPositions;
 import io.ottla.clients.admin.PartitionLag;
+import io.ottla.clients.admin.QueueCounts;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
 import io.ottla.server.cli.output.Table;
@@ -18,8 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupType;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * A group with its members and its partitions, as {@code ottla group describe} shows it.
  *
  * @param deadLetters null unless it is a share group with a dead-letter topic
+ * @param jobs of a share group's topics whose leaders have all told, from level 4
  */
 record GroupReport(
         String group,
@@ -41,7 +46,8 @@ record GroupReport(
         int coordinator,
         List<Member> members,
         List<Partition> partitions,
-        @Nullable DeadLetterTopic deadLetters) {
+        @Nullable DeadLetterTopic deadLetters,
+        Map<String, QueueCounts> jobs) {
 
     /** A member and how many partitions it has. Only that of a streams group has tasks. */
     record Member(
@@ -66,7 +72,10 @@ record GroupReport(
 
     /** Asks the cluster. */
     static GroupReport of(
-            Admin admin, DescribedGroup group, Function<TopicPartition, Optional<Deliveries>> deliveries) {
+            Admin admin,
+            DescribedGroup group,
+            Function<TopicPartition, Optional<Deliveries>> deliveries,
+            List<QueueCounts.Partition> counted) {
         Map<TopicPartition, String> owners = new HashMap<>();
         group.members().forEach(member -> member.partitions().forEach(partition -> owners.put(partition, member.id())));
         GroupPositions positions = GroupPositions.read(admin, group.id(), group.isShared());
@@ -107,7 +116,34 @@ record GroupReport(
                                 one.tasks()))
                         .toList(),
                 partitions,
-                group.isShared() ? DeadLetterTopic.of(admin, group.id()).orElse(null) : null);
+                group.isShared() ? DeadLetterTopic.of(admin, group.id()).orElse(null) : null,
+                byTopic(counted));
+    }
+
+    private static Map<String, QueueCounts> byTopic(List<QueueCounts.Partition> counted) {
+        Map<String, QueueCounts> jobs = new TreeMap<>();
+        counted.stream()
+                .filter(one -> one.startOffset() >= 0)
+                .collect(Collectors.groupingBy(QueueCounts.Partition::topic))
+                .forEach((topic, partitions) -> {
+                    List<QueueCounts> known = partitions.stream()
+                            .flatMap(one -> Stream.ofNullable(one.counts()))
+                            .toList();
+                    if (known.size() == partitions.size()) {
+                        jobs.put(topic, QueueCounts.sum(known));
+                    }
+                });
+        return jobs;
+    }
+
+    private static String words(QueueCounts counts) {
+        QueueCounts.Dropped dropped = counts.dropped();
+        Long ageMs = counts.oldestAgeMs();
+        return counts.waiting() + " waiting, " + counts.held() + " held, " + counts.delayed() + " delayed"
+                + (ageMs == null ? "" : ", the oldest for " + Words.seconds(ageMs / 1000.0))
+                + "; dropped: " + dropped.rejected() + " rejected, " + dropped.deliveryLimit()
+                + " at the delivery limit, "
+                + dropped.retention() + " by retention";
     }
 
     /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. */
@@ -148,6 +184,7 @@ record GroupReport(
                             ? "which is missing or cannot be read"
                             : records + (records == 1 ? " record" : " records")));
         }
+        jobs.forEach((topic, counts) -> out.println("Jobs of " + topic + ": " + words(counts)));
     }
 
     private boolean is(GroupType kind) {

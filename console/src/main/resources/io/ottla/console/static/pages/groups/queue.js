@@ -1,4 +1,4 @@
-import { formatCount } from '../../core/format.js';
+import { formatCount, formatDuration } from '../../core/format.js';
 import { h } from '../../core/view.js';
 import { linkTo, notice } from '../../widgets/blocks.js';
 import { column } from '../../widgets/table.js';
@@ -34,8 +34,31 @@ function deadLetters(deliveries) {
   ];
 }
 
+const CAUSES = { rejected: 'rejected', delivery_limit: 'at the delivery limit', retention: 'by retention' };
+
+/** The leaders' counts; none unless every partition in which the group has begun has them. */
+function jobFigures(deliveries) {
+  const all = (deliveries?.jobs ?? []).filter((row) => row.start_offset >= 0).map((row) => row.counts);
+  if (all.length === 0 || all.includes(null)) return {};
+  const sum = (value) => all.reduce((total, counts) => total + value(counts), 0);
+  const dropped = Object.entries(CAUSES)
+    .map(([cause, words]) => [sum((counts) => counts.dropped[cause]), words])
+    .filter(([number]) => number > 0);
+  return {
+    Waiting: formatCount(sum((counts) => counts.waiting)),
+    Held: formatCount(sum((counts) => counts.held)),
+    Delayed: formatCount(sum((counts) => counts.delayed)),
+    'Oldest job': formatDuration(all.reduce((most, counts) => Math.max(most, counts.oldest_age_ms ?? 0), 0) || null),
+    Dropped: [
+      formatCount(dropped.reduce((total, [number]) => total + number, 0)),
+      h('small', null, ' ', dropped.map(([number, words]) => `${formatCount(number)} ${words}`).join(', ')),
+    ],
+  };
+}
+
 export const queueFigures = (deliveries) => ({
   Held: count(deliveries, 'held', deliveries?.data ?? []),
+  ...jobFigures(deliveries),
   'Dead letters': deadLetters(deliveries),
 });
 

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
@@ -40,7 +41,8 @@ final class ShareDraft {
     }
 
     /** Brings epoch, states and targets up to date with the topics and with this member's wishes. */
-    void update(String memberId, SortedSet<String> names) {
+    void update(String memberId, ShareSubscription subscription) {
+        SortedSet<String> names = subscription.topicNames();
         ShareSubscription before = group.subscriptions.get(memberId);
         boolean wishesChanged = before == null || !before.topicNames().equals(names);
         if (!wishesChanged && group.metadata.hasSeen(topics) && group.epoch() == targetEpoch) {
@@ -63,8 +65,26 @@ final class ShareDraft {
         // A group without any partitions does not wait for the interval, so a new queue begins at once.
         if (epoch > targetEpoch
                 && (isIntervalOver() || (allTargets().isEmpty() && !assignable.isEmpty() && !isInitializing()))) {
-            retarget(epoch, SimpleAssignor.assign(topicIds(wishes), assignable, targets));
+            retarget(
+                    epoch,
+                    targets(
+                            topicIds(wishes),
+                            assignable,
+                            member -> member.equals(memberId)
+                                    ? subscription.readsAll()
+                                    : Objects.requireNonNull(group.subscriptions.get(member))
+                                            .readsAll()));
         }
+    }
+
+    private Map<String, PartitionSet> targets(
+            SortedMap<String, Set<Uuid>> wishes, PartitionSet assignable, Predicate<String> readsAll) {
+        SortedMap<String, Set<Uuid>> sharing = new TreeMap<>(wishes);
+        sharing.keySet().removeIf(readsAll);
+        Map<String, PartitionSet> next = new TreeMap<>(SimpleAssignor.assign(sharing, assignable, targets));
+        wishes.forEach((member, wanted) ->
+                next.computeIfAbsent(member, unused -> assignable.filter((topic, number) -> wanted.contains(topic))));
+        return next;
     }
 
     private PartitionSet allTargets() {

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param refusal present if there is no description
  * @param initialized the partitions that have a stored state
+ * @param added the other partitions of their topics that will begin at their first record
  */
 public record ShareGroupDescription(
         Optional<GroupError> refusal,
@@ -17,7 +18,8 @@ public record ShareGroupDescription(
         int epoch,
         int targetEpoch,
         List<Member> members,
-        PartitionSet initialized) {
+        PartitionSet initialized,
+        PartitionSet added) {
     /** The name of the only assignor. */
     public static final String ASSIGNOR = "simple";
 
@@ -26,6 +28,7 @@ public record ShareGroupDescription(
 
     /** No description, for this reason. */
     public static ShareGroupDescription refused(GroupError refusal) {
-        return new ShareGroupDescription(Optional.of(refusal), "", 0, 0, List.of(), PartitionSet.EMPTY);
+        return new ShareGroupDescription(
+                Optional.of(refusal), "", 0, 0, List.of(), PartitionSet.EMPTY, PartitionSet.EMPTY);
     }
 }

@@ -80,7 +80,7 @@ public final class ShareProtocol {
             out.write(new ShareRecord.Subscribed(group.id, memberId, Optional.of(subscription)));
         }
         ShareDraft draft = new ShareDraft(group, now, out);
-        draft.update(memberId, subscription.topicNames());
+        draft.update(memberId, subscription);
         ShareAssignment told = group.assignmentOf(memberId);
         ShareAssignment next = draft.assign(memberId, told, subscription.topicNames());
         group.beginSession(memberId, now);

@@ -3,6 +3,7 @@ package io.ottla.http.rest.queue.state;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -107,5 +108,10 @@ public final class Leases<H> {
         if (removed != null) {
             ended.accept(removed.holder());
         }
+    }
+
+    /** Tells of every lease that runs. */
+    public void forEach(BiConsumer<Place, H> visitor) {
+        running.forEach((place, one) -> visitor.accept(place, one.holder()));
     }
 }

@@ -1,0 +1,91 @@
+package io.ottla.coordinators.share;
+
+import io.ottla.coordinators.runtime.format.FieldReader;
+import io.ottla.coordinators.runtime.format.FieldWriter;
+import io.ottla.coordinators.runtime.format.MalformedRecordException;
+import io.ottla.coordinators.share.state.DeliveryState;
+import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.Note;
+import io.ottla.coordinators.share.state.Revision;
+import io.ottla.coordinators.share.state.StateBatch;
+import io.ottla.coordinators.share.state.StoredState;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * A share partition's state in the format of level 4, for its topic and between nodes. Numbers are varints, but for the two random ones.
+ *
+ * <pre>
+ *   state: state epoch | leader epoch | start offset | writer | sequence | rejected | exhausted | removed | batches
+ *   batch: distance from the last batch | size - 1 | state, +8 with a note | delivery count | until | lease | reason
+ * </pre>
+ */
+public final class StateCodec {
+    private static final int HAS_NOTE = 8;
+
+    private StateCodec() {}
+
+    /** The bytes of a state whose batches are in order. */
+    public static byte[] encode(StoredState state) {
+        return write(state, new FieldWriter()).toBytes();
+    }
+
+    /**
+     * The state in these bytes.
+     *
+     * @throws MalformedRecordException if they are damaged
+     */
+    public static StoredState decode(byte[] bytes) {
+        return read(new FieldReader(ByteBuffer.wrap(bytes)));
+    }
+
+    static FieldWriter write(StoredState state, FieldWriter out) {
+        out.varlong(state.stateEpoch())
+                .varlong(state.leaderEpoch())
+                .varlong(state.startOffset())
+                .int64(state.revision().writer())
+                .varlong(state.revision().sequence())
+                .varlong(state.drops().rejected())
+                .varlong(state.drops().exhausted())
+                .varlong(state.drops().removed());
+        long[] next = {state.startOffset()};
+        return out.array(state.batches(), batch -> {
+            Note note = batch.note();
+            boolean noted = !note.equals(Note.NONE);
+            out.varlong(batch.first() - next[0])
+                    .varlong(batch.last() - batch.first())
+                    .int8(batch.state().code() + (noted ? HAS_NOTE : 0))
+                    .varlong(batch.deliveryCount());
+            if (noted) {
+                out.varlong(note.untilMs()).varlong(note.lease()).compactString(note.reason());
+            }
+            next[0] = batch.last() + 1;
+        });
+    }
+
+    static StoredState read(FieldReader in) {
+        int stateEpoch = (int) in.varlong();
+        int leaderEpoch = (int) in.varlong();
+        long startOffset = in.varlong();
+        Revision revision = new Revision(in.int64(), in.varlong());
+        Drops drops = new Drops(in.varlong(), in.varlong(), in.varlong());
+        long[] next = {startOffset};
+        List<StateBatch> batches = in.array(() -> {
+            long first = next[0] + in.varlong();
+            long last = first + in.varlong();
+            if (first < next[0] || last < first) {
+                throw new MalformedRecordException("the offsets " + first + " to " + last + " are out of order");
+            }
+            next[0] = last + 1;
+            int code = in.int8();
+            int count = (int) in.varlong();
+            Note note = code < HAS_NOTE ? Note.NONE : new Note(in.varlong(), in.varlong(), in.compactString());
+            return new StateBatch(first, last, state(code % HAS_NOTE), count, note);
+        });
+        return new StoredState(stateEpoch, leaderEpoch, startOffset, batches, drops, revision);
+    }
+
+    static DeliveryState state(int code) {
+        return DeliveryState.of(code).orElseThrow(() -> new MalformedRecordException("a delivery state " + code));
+    }
+}

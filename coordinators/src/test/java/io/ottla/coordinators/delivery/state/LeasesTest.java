@@ -1,0 +1,355 @@
+package io.ottla.coordinators.delivery.state;
+
+import static io.ottla.coordinators.delivery.state.LeaseCall.BY_SETTING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.coordinators.delivery.state.LeaseAnswer.Status;
+import io.ottla.coordinators.delivery.state.LeaseCall.Kind;
+import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.coordinators.share.state.TestState;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Leases, delays and drops, as level 4 has them. */
+class LeasesTest {
+    private static final int HOUR_MS = 3_600_000;
+    private static final Demand PROXY = new Demand("proxy", 1, true, true, false);
+
+    private final TestQueue queue = new TestQueue(0);
+    private long lastNumber;
+
+    private record Lease(long offset, long number) {}
+
+    @BeforeEach
+    void raise() {
+        queue.atLevel4 = true;
+        queue.sync();
+    }
+
+    private Lease lease(int durationMs) {
+        long offset = Long.parseLong(queue.fetch(PROXY).get(0).split("-")[0]);
+        Lease lease = new Lease(offset, ++lastNumber);
+        assertThat(say(lease, Kind.GRANT, durationMs, "")).isEqualTo(Status.TAKEN);
+        return lease;
+    }
+
+    private Status say(Lease lease, Kind kind) {
+        return say(lease, kind, BY_SETTING, "");
+    }
+
+    private Status say(Lease lease, Kind kind, int durationMs, String reason) {
+        LeaseCall call = new LeaseCall(kind, lease.offset(), lease.number(), durationMs, reason);
+        List<LeaseAnswer> answers = queue.partition.lease("proxy", List.of(call), queue.receipts::add, queue.nowMs);
+        queue.sync();
+        assertThat(queue.receipts.remove(0)).isEqualTo(Receipt.STORED);
+        return answers.get(0).status();
+    }
+
+    private QueueFigures figures(long logStart) {
+        return QueueFigures.of(queue.sync().coordinator.stored(), logStart, queue.logEnd, 0, queue.wallMs());
+    }
+
+    @Test
+    void aLeaseLastsAsLongAsItSaysWhateverBecomesOfItsMemberAndItsLeader() {
+        queue.logEnd = 1;
+        queue.batchRecords = 1;
+        Lease lease = lease(12 * HOUR_MS);
+        queue.partition.release("proxy", queue.nowMs);
+        queue.pass(HOUR_MS);
+        queue.failOver();
+        assertThat(say(lease, Kind.RENEW, 2 * HOUR_MS, "")).isEqualTo(Status.TAKEN);
+        queue.failOver();
+
+        queue.pass(2 * HOUR_MS - 1);
+        assertThat(queue.fetch("java", 1, true)).isEmpty();
+        assertThat(queue.partition.isSettled()).isFalse();
+        queue.pass(1);
+        assertThat(queue.fetch("java", 1, true)).containsExactly("0-0/2");
+        assertThat(say(lease, Kind.ACCEPT)).isEqualTo(Status.EXPIRED);
+    }
+
+    @Test
+    void aLeaseThatRunsOutWithoutALeaderIsStillHonoured() {
+        queue.deliveryLimit = 2;
+        Lease first = lease(5_000);
+        say(first, Kind.RELEASE);
+        Lease last = lease(5_000);
+
+        queue.nowMs += HOUR_MS;
+        queue.failOver();
+        queue.pass(TestQueue.LOCK_MS - 1);
+
+        assertThat(say(last, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+        assertThat(figures(0).drops()).isEqualTo(Drops.NONE);
+    }
+
+    @Test
+    void aRepeatedVerdictGetsTheSameAnswerAndTouchesNoOtherLease() {
+        Lease first = lease(BY_SETTING);
+        assertThat(say(first, Kind.RELEASE)).isEqualTo(Status.TAKEN);
+        Lease second = lease(BY_SETTING);
+
+        assertThat(say(first, Kind.RELEASE)).isEqualTo(Status.TAKEN);
+        assertThat(say(first, Kind.ACCEPT)).isEqualTo(Status.USED);
+        queue.failOver();
+        assertThat(say(first, Kind.RELEASE)).isEqualTo(Status.TAKEN);
+        assertThat(say(first, Kind.ACCEPT)).isEqualTo(Status.GONE);
+        assertThat(say(second, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+        queue.failOver();
+        assertThat(say(second, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+        assertThat(say(second, Kind.RENEW)).isEqualTo(Status.GONE);
+    }
+
+    @Test
+    void aLeaseFromBeforeAResetSettlesNothingAfterIt() {
+        Lease before = lease(HOUR_MS);
+        queue.coordinator.call(new StateRequest.Initialize(TestState.ID, 2, 0));
+        queue.failOver();
+        Lease after = lease(HOUR_MS);
+
+        assertThat(after.offset()).isEqualTo(before.offset());
+        assertThat(say(before, Kind.ACCEPT)).isEqualTo(Status.GONE);
+        assertThat(say(after, Kind.LOOK)).isEqualTo(Status.TAKEN);
+    }
+
+    @Test
+    void everyRecordIsAcceptedOrCountedAsDropped() {
+        for (int seed = 0; seed < 300; seed++) {
+            LeasesTest history = new LeasesTest();
+            history.raise();
+            long accepted = history.work(new Random(seed));
+
+            Drops drops = history.queue.sync().coordinator.stored().drops();
+            assertThat(accepted + drops.rejected() + drops.exhausted() + drops.removed())
+                    .as("seed %d", seed)
+                    .isEqualTo(history.queue.logEnd);
+        }
+    }
+
+    /** Workers, retention and failovers take random turns, until retention has removed everything. Returns how many records were accepted. */
+    private long work(Random random) {
+        queue.deliveryLimit = 3;
+        queue.logEnd = 100;
+        List<Lease> held = new ArrayList<>();
+        Set<Long> accepted = new HashSet<>();
+        long logStart = 0;
+        for (int turn = 0; turn < 200; turn++) {
+            int dice = random.nextInt(20);
+            if (dice == 0) {
+                logStart = Math.min(queue.logEnd, logStart + random.nextInt(20));
+            } else if (dice == 1) {
+                queue.sync().failOver();
+            } else if (dice == 2) {
+                queue.pass(2_000);
+            } else if (dice < 11) {
+                queue.partition.logStartsAt(logStart, queue.nowMs);
+                if (queue.partition.select(PROXY, queue.logEnd).isPresent()) {
+                    held.add(lease(3_000));
+                }
+            } else if (!held.isEmpty()) {
+                Lease lease = held.remove(random.nextInt(held.size()));
+                Kind verdict = List.of(Kind.ACCEPT, Kind.RELEASE, Kind.RELEASE, Kind.REJECT)
+                        .get(random.nextInt(4));
+                boolean runs = say(lease, Kind.LOOK) == Status.TAKEN;
+                say(lease, verdict, random.nextInt(2) * 1_000, "");
+                if (runs && verdict == Kind.ACCEPT) {
+                    assertThat(accepted.add(lease.offset())).isTrue();
+                }
+            }
+        }
+        queue.pass(HOUR_MS);
+        queue.partition.logStartsAt(queue.logEnd, queue.nowMs);
+        return accepted.size();
+    }
+
+    @Test
+    void aLeaderThatCannotStoreAFailureWritesNoDeadLetter() {
+        queue.deliveryLimit = 1;
+        queue.deadLetterTopic = "dlq.jobs";
+        lease(1_000);
+
+        queue.pass(1_000);
+
+        assertThat(queue.partition.failed()).isEmpty();
+        assertThat(queue.sync().partition.failed()).extracting(Run::first).containsExactly(0L);
+    }
+
+    @Test
+    void aPartitionWithoutWorkersStaysToRefuseTheVerdictOnAnExpiredLease() {
+        queue.deliveryLimit = 1;
+        Lease lease = lease(1_000);
+        queue.pass(1_000);
+        queue.sync().pass(HOUR_MS - 1);
+        assertThat(queue.partition.isSettled()).isFalse();
+        assertThat(say(lease, Kind.ACCEPT)).isEqualTo(Status.EXPIRED);
+
+        queue.pass(1);
+
+        assertThat(queue.partition.isSettled()).isTrue();
+    }
+
+    @Test
+    void busyWorkersGetTheRecordsBehindALastDelivery() {
+        queue.deliveryLimit = 3;
+        say(lease(HOUR_MS), Kind.RELEASE);
+        say(lease(HOUR_MS), Kind.RELEASE);
+
+        assertThat(queue.fetch(new Demand("busy", 2, true, true, true))).containsExactly("1-2/1");
+        assertThat(queue.fetch(new Demand("idle", 2, true, true, false))).containsExactly("0-0/3");
+    }
+
+    @Test
+    void aRecordThatNoWorkerHasGotUsesUpNoDelivery() {
+        queue.fetch(new Demand("hangs", 1, true, true, false));
+        queue.pass(TestQueue.LOCK_MS);
+        queue.fetch(new Demand("dies", 1, true, true, false));
+        queue.partition.release("dies", queue.nowMs);
+        say(lease(HOUR_MS), Kind.UNUSED);
+        queue.fetch(PROXY);
+        Lease overtaken = new Lease(0, ++lastNumber);
+        say(overtaken, Kind.UNUSED);
+        assertThat(say(overtaken, Kind.GRANT)).isEqualTo(Status.USED);
+
+        queue.failOver();
+
+        assertThat(queue.fetch("java", 1, true)).containsExactly("0-0/1");
+    }
+
+    @Test
+    void theBackOffDoublesForMembersTooAndOutlastsAFailover() {
+        queue.backoffMs = 10_000;
+        queue.deliveryLimit = 10;
+        queue.logEnd = 1;
+        queue.batchRecords = 1;
+        queue.fetch("java", 1, true);
+        for (int delayMs : List.of(10_000, 20_000, 40_000, TestQueue.MAX_BACKOFF_MS, TestQueue.MAX_BACKOFF_MS)) {
+            queue.say("java", 0, 0, AcknowledgementType.RELEASE);
+            queue.failOver();
+            queue.pass(delayMs - 1);
+            assertThat(queue.fetch("java", 1, true)).isEmpty();
+            queue.pass(1);
+            assertThat(queue.fetch("java", 1, true)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSlowJobAndADelayedOneStopNoneBehindThem() {
+        queue.logEnd = 100_000;
+        lease(HOUR_MS);
+        say(lease(HOUR_MS), Kind.RELEASE, HOUR_MS, "");
+
+        for (List<String> got = queue.fetch("java", 500, true); !got.isEmpty(); got = queue.fetch("java", 500, true)) {
+            String[] range = got.get(0).split("[-/]");
+            queue.say("java", Long.parseLong(range[0]), Long.parseLong(range[1]), AcknowledgementType.ACCEPT);
+        }
+
+        assertThat(figures(0)).isEqualTo(new QueueFigures(0, 1, 1, 0, 0, -1, Drops.NONE));
+        assertThat(queue.tally().runs()).isEqualTo(3);
+    }
+
+    @Test
+    void delaysAreBoundedAndChosenOnesLeaveRoomForNewJobs() {
+        queue.logEnd = 100_000;
+        queue.backoffMs = HOUR_MS;
+        for (int first = 0; first < DeliveryRules.MAX_CHOSEN_DELAYS; first += 1_000) {
+            queue.fetch("java", 1_000, true);
+            queue.say("java", first, first + 999, AcknowledgementType.RELEASE);
+        }
+        Lease lease = lease(HOUR_MS);
+        assertThat(say(lease, Kind.RELEASE, HOUR_MS, "")).isEqualTo(Status.TOO_MANY_DELAYS);
+        assertThat(say(lease, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+
+        while (!queue.fetch("java", 1_000, true).isEmpty()) {
+            queue.partition.release("java", queue.nowMs);
+        }
+
+        assertThat(figures(0).delayed()).isEqualTo(DeliveryRules.MAX_DELAYED);
+        assertThat(queue.partition.isFull()).isTrue();
+    }
+
+    @Test
+    void everyRecordThatEndsWithoutAcceptIsCountedByItsCause() {
+        queue.deliveryLimit = 2;
+        queue.deadLetterTopic = "dlq.jobs";
+        say(lease(BY_SETTING), Kind.REJECT, BY_SETTING, "no such user");
+        say(lease(BY_SETTING), Kind.RELEASE);
+        lease(1_000);
+        queue.pass(1_000);
+        Lease slow = lease(HOUR_MS);
+        queue.fetch("java", 3, true);
+        queue.say(
+                "java",
+                new Acknowledgement(3, 3, AcknowledgementType.GAP),
+                new Acknowledgement(4, 4, AcknowledgementType.ACCEPT),
+                new Acknowledgement(5, 5, AcknowledgementType.RELEASE));
+        queue.failOver();
+        QueueFigures expected = new QueueFigures(900, 1, 0, 2, 2, -1, new Drops(1, 1, 95));
+
+        assertThat(figures(100))
+                .as("before the share partition has seen the log start")
+                .isEqualTo(expected);
+        queue.partition.logStartsAt(100, queue.nowMs);
+        assertThat(figures(100)).isEqualTo(expected);
+        assertThat(queue.partition.failed())
+                .extracting(run -> run.standing().reason())
+                .containsExactly("no such user", "");
+        assertThat(say(slow, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+    }
+
+    @Test
+    void acknowledgementsInRandomOrderStoreLittleAndSurviveCompaction() {
+        queue.logEnd = 2_000;
+        queue.fetch("java", 2_000, true);
+        List<Long> offsets = new ArrayList<>(LongStream.range(0, 2_000).boxed().toList());
+        Collections.shuffle(offsets, new Random(1));
+
+        for (long offset : offsets) {
+            queue.say("java", offset, offset, AcknowledgementType.ACCEPT);
+            if (offset % 50 == 0) {
+                assertThat(queue.coordinator.afterCompaction().stored()).isEqualTo(queue.coordinator.stored());
+            }
+        }
+
+        assertThat(queue.coordinator.bytes() / offsets.size())
+                .as("twice Kafka's 140")
+                .isLessThan(280);
+        queue.coordinator.call(new StateRequest.Delete(TestState.ID));
+        assertThat(queue.coordinator.afterCompaction().bytes()).isZero();
+    }
+
+    @Test
+    void aLateWriteUndoesNoLaterOneAlsoFromBeforeTheLevelWasRaised() {
+        TestQueue old = new TestQueue(0).sync();
+        old.fetch("java", 5, true);
+        old.partition.acknowledge(
+                "java", List.of(new Acknowledgement(1, 1, AcknowledgementType.RELEASE)), any -> {}, 0);
+        List<StateCall> late = new ArrayList<>(List.of(old.partition.takeCall(0).orElseThrow()));
+        old.atLevel4 = true;
+        for (long offset : List.of(2L, 3L)) {
+            old.pass(1_000);
+            old.partition.acknowledge(
+                    "java",
+                    List.of(new Acknowledgement(offset, offset, AcknowledgementType.ACCEPT)),
+                    any -> {},
+                    old.nowMs);
+            late.add(old.partition.takeCall(old.nowMs).orElseThrow());
+        }
+
+        Collections.reverse(late);
+        late.forEach(call -> old.partition.answered(call, old.coordinator.call(call.request()), old.nowMs));
+
+        assertThat(old.say("java", 0, 0, AcknowledgementType.ACCEPT).code())
+                .as("the locks have lasted")
+                .isZero();
+        old.failOver();
+        assertThat(old.fetch("other", 2, true)).containsExactly("1-1/2", "4-4/1");
+    }
+}

@@ -1,0 +1,25 @@
+package io.ottla.http.rest.queue;
+
+import java.util.Locale;
+
+/** Why a lease request has got nothing, in the order of the protocol's numbers. Of several causes, the last one here is told. */
+public enum Emptiness {
+    NO_RECORDS,
+    ALL_HELD,
+    DELAYED,
+    OPEN_TRANSACTION,
+    LOADING,
+    LIMIT_REACHED,
+    THROTTLED,
+    /** A leader does not tell. */
+    UNKNOWN;
+
+    static Emptiness of(int number) {
+        return number >= 0 && number < values().length ? values()[number] : UNKNOWN;
+    }
+
+    /** Its name in an answer. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

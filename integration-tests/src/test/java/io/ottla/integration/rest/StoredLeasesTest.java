@@ -1,0 +1,327 @@
+package io.ottla.integration.rest;
+
+import static io.ottla.integration.rest.QueueCalls.assertRefused;
+import static io.ottla.integration.rest.QueueCalls.delivery;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.clients.ClusterClients;
+import io.ottla.integration.SmallClusters;
+import io.ottla.testkit.OttlaCluster;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The leases that share partitions hold, on three nodes. */
+@Tag("faults")
+@Tag("part:queues")
+class StoredLeasesTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String HOUR = "lease_ms=3600000";
+
+    private static OttlaCluster nodes;
+    private static Admin admin;
+
+    @BeforeAll
+    static void start() {
+        nodes = SmallClusters.builder()
+                .brokers(3)
+                .set("share.coordinator.state.topic.num.partitions", "1")
+                .set("auto.create.topics.enable", "false")
+                .set("errors.deadletterqueue.auto.create.topics.enable", "true")
+                .start();
+        admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()));
+    }
+
+    @AfterEach
+    void startAll() {
+        nodes.startAll();
+    }
+
+    @AfterAll
+    static void stop() {
+        admin.close();
+        nodes.close();
+    }
+
+    private static QueueCalls queue(String name, int partitions, String... settings) throws Exception {
+        return new QueueCalls(nodes, admin, new NewTopic(name, partitions, (short) 3), settings);
+    }
+
+    private static void awaitInSync(QueueCalls queue) {
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .until(
+                        () -> admin
+                                .describeTopics(List.of(queue.name, "__share_group_state"))
+                                .allTopicNames()
+                                .get()
+                                .values()
+                                .stream()
+                                .flatMap(topic -> topic.partitions().stream())
+                                .allMatch(partition -> partition.isr().size() == 3));
+    }
+
+    @Test
+    void aRollingRestartAndAKillBeginNoJobTwice() throws Exception {
+        QueueCalls queue = queue("rolling", 3, "share.delivery.count.limit", "2");
+        queue.produceNumbered(9, 3);
+        List<JsonNode> jobs = IntStream.range(0, 9)
+                .mapToObj(turn -> queue.lease(1 + turn % 3, HOUR).get(0))
+                .toList();
+
+        for (int turn = 0; turn < 4; turn++) {
+            int away = 1 + turn % 3;
+            int other = 1 + away % 3;
+            if (turn < 3) {
+                nodes.stopBroker(away);
+            } else {
+                nodes.killBroker(away);
+            }
+            for (JsonNode job : jobs) {
+                await().atMost(PATIENCE)
+                        .until(() -> queue.say(other, job, "renew").status() != 503);
+                assertThat(queue.say(other, job, "renew")
+                                .json()
+                                .path("lease_ms")
+                                .asInt())
+                        .isEqualTo(3_600_000);
+            }
+            assertThat(queue.whyEmpty(other)).isEqualTo("all_held");
+            nodes.startBroker(away);
+            awaitInSync(queue);
+        }
+
+        assertThat(queue.acceptAll(1, jobs)).hasSize(9).containsOnly(200);
+        assertThat(queue.acceptAll(2, jobs)).as("a repetition").containsOnly(200);
+        assertThat(queue.whyEmpty(3)).isEqualTo("no_records");
+    }
+
+    @Test
+    void aDelayAReasonAndTheDropsShowInTheDescription() throws Exception {
+        QueueCalls queue =
+                queue("told", 1, "errors.deadletterqueue.topic.name", "dlq.told", "share.delivery.count.limit", "2");
+        queue.produce("later", "bad", "fails", "slow", "old", "new");
+        queue.settle(2, queue.leaseOne(1), "release?delay_ms=3600000");
+        JsonNode bad = queue.leaseOne(1);
+        assertRefused(queue.say(2, bad, "accept?delay_ms=1"), 400, "takes no delay_ms");
+        assertRefused(queue.say(2, bad, "renew?lease_ms=43200001"), 400, "12 hours");
+        queue.settle(2, bad, "reject?reason=no%20such%20us%C3%A9r");
+        queue.settle(2, queue.leaseOne(1), "release?delay_ms=200");
+        JsonNode slow = queue.lease(3, HOUR).get(0);
+        JsonNode old = queue.leaseOne(1);
+        JsonNode next = queue.leaseOne(1);
+        for (JsonNode job : List.of(slow, old, next, queue.leaseOne(1))) {
+            if (delivery(job).equals("fails 2")) {
+                queue.settle(1, job, "release");
+            } else if (!delivery(job).equals("slow 1")) {
+                queue.settle(1, job, "accept");
+            }
+        }
+        assertThat(queue.whyEmpty(2)).isEqualTo("delayed");
+        var letter = nodes.awaitRecords("dlq.told", 2).get(0);
+        assertThat(new String(letter.headers().lastHeader("__dlq.errors.reason").value(), StandardCharsets.UTF_8))
+                .isEqualTo("no such usér");
+        assertThat(queue.describe(3).path("oldest_age_ms").asLong()).isPositive();
+
+        queue.produce("unread");
+        admin.deleteRecords(Map.of(new TopicPartition(queue.name, 0), RecordsToDelete.beforeOffset(7)))
+                .all()
+                .get();
+        admin.createPartitions(Map.of(queue.name, NewPartitions.increaseTo(2)))
+                .all()
+                .get();
+        queue.produceNumbered(10, 2);
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(queue.describe(2).toString())
+                        .contains("\"waiting\":10,\"held\":1,\"delayed\":0,\"dead_letters_waiting\":0")
+                        .contains("{\"rejected\":1,\"delivery_limit\":1,\"retention\":2}"));
+        assertThat(metric("ottla_queue_jobs_dropped_total", "cause=\"retention\"", "topic=\"told\""))
+                .isEqualTo(2);
+        assertThat(metric("kafka_consumergroup_lag{", "topic=\"told\"")).isEqualTo(11);
+        assertThatThrownBy(
+                        () -> admin.deleteShareGroups(List.of(queue.name)).all().get())
+                .hasCauseInstanceOf(GroupNotEmptyException.class);
+    }
+
+    /** The sum over all nodes of the series that have these texts. */
+    private static double metric(String name, String... labels) {
+        return IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> new RestClient(nodes.httpUrl(node))
+                        .get("/metrics")
+                        .raw()
+                        .body())
+                .flatMap(String::lines)
+                .filter(line ->
+                        line.startsWith(name) && List.of(labels).stream().allMatch(line::contains))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .sum();
+    }
+
+    @Test
+    void aPoisonRecordThatKillsItsStreamTakesNoOtherWithIt() throws Exception {
+        QueueCalls queue = queue("poisoned", 1, "share.delivery.count.limit", "3");
+        queue.produceNumbered(10, 1);
+        List<String> done = new ArrayList<>();
+
+        for (int life = 1; done.size() < 9; life++) {
+            assertThat(life).as("the worker's lives").isLessThanOrEqualTo(4);
+            try (SocketClient socket =
+                    SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=10&lease_ms=1000")) {
+                for (JsonNode job = socket.next();
+                        !job.path("value").path("data").asText().equals("r0");
+                        job = socket.next()) {
+                    if (job.has("value")) {
+                        done.add(job.at("/value/data").asText());
+                        socket.send("{\"receipt\":" + job.path("receipt") + "}");
+                    } else if (done.size() == 9) {
+                        break;
+                    }
+                }
+                // The worker hangs in the poison record, and its stream takes what it may.
+                await().atMost(PATIENCE)
+                        .until(() -> queue.describe(2).path("held").asInt() == 0);
+            }
+        }
+
+        assertThat(queue.describe(1).at("/dropped/delivery_limit").asInt()).isOne();
+    }
+
+    @Test
+    void aLastDeliveryWaitsForAnIdleWorkerAndStopsNoOtherJob() throws Exception {
+        QueueCalls queue = queue("passed", 1, "share.delivery.count.limit", "3");
+        queue.produce("long", "poison");
+        try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=10&" + HOUR)) {
+            JsonNode longJob = nextJob(socket);
+            for (int count = 1; count <= 2; count++) {
+                JsonNode poison = nextJob(socket);
+                assertThat(delivery(poison)).isEqualTo("poison " + count);
+                queue.settle(1, poison, "release");
+            }
+
+            queue.produceNumbered(100, 1);
+            for (int job = 0; job < 100; job++) {
+                JsonNode next = nextJob(socket);
+                assertThat(delivery(next)).isEqualTo("r" + job + " 1");
+                queue.settle(1, next, "accept");
+            }
+
+            queue.settle(2, longJob, "accept");
+            assertThat(delivery(nextJob(socket))).isEqualTo("poison 3");
+        }
+    }
+
+    private static JsonNode nextJob(SocketClient socket) throws Exception {
+        JsonNode next = socket.next();
+        assertThat(next.has("value")).as(next.toString()).isTrue();
+        return next;
+    }
+
+    @Test
+    void everyPartitionHasChosenItsStartWhenTheFirstJobGoesOut() throws Exception {
+        QueueCalls queue = queue("begun", 3);
+        queue.produceNumbered(3_000, 3);
+
+        queue.lease(1, HOUR);
+
+        assertThat(queue.describe(2).path("waiting").asInt()).isEqualTo(2_999);
+    }
+
+    @Test
+    void anEmptyAnswerNamesAnOpenTransaction() throws Exception {
+        QueueCalls queue = queue("withheld", 1, "share.isolation.level", "read_committed");
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer("test", Map.of("transactional.id", "withheld"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(queue.name, new byte[1])).get();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(queue.whyEmpty(1)).isEqualTo("open_transaction"));
+        }
+    }
+
+    @Test
+    void aWebSocketTakesVerdictsAndAnswersEach() throws Exception {
+        QueueCalls queue = queue("socket", 1);
+        queue.produce("a", "b");
+        try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records)) {
+            String receipt = "\"receipt\":" + socket.next().path("receipt");
+            socket.send("ping");
+            socket.send("{" + receipt + ",\"type\":\"RENEW\",\"lease_ms\":120000}");
+            assertThat(socket.next().toString()).isEqualTo("{\"error_code\":200,\"lease_ms\":120000," + receipt + "}");
+            socket.send("{" + receipt + ",\"type\":\"DONE\"}");
+            assertThat(socket.next().path("message").asText()).contains("ACCEPT, RELEASE");
+
+            socket.send("{" + receipt + "}");
+
+            assertThat(List.of(socket.next(), socket.next()))
+                    .extracting(one -> one.has("value")
+                            ? delivery(one)
+                            : one.path("error_code").asText())
+                    .containsExactlyInAnyOrder("200", "b 1");
+        }
+    }
+
+    @Test
+    void singleLeasesFromALargeBatchMoveLittleMoreThanTheirRecords() throws Exception {
+        QueueCalls queue = queue("large", 1);
+        byte[] value = "x".repeat(80).getBytes(StandardCharsets.UTF_8);
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer("test", Map.of("linger.ms", 5_000, "batch.size", 1_000_000))) {
+            IntStream.range(0, 10_000).forEach(i -> producer.send(new ProducerRecord<>(queue.name, value)));
+        }
+
+        for (int offset = 0; offset < 100; offset++) {
+            JsonNode job = queue.leaseOne(1);
+            assertThat(job.path("offset").asInt()).isEqualTo(offset);
+            queue.settle(1, job, "accept");
+        }
+
+        assertThat(metric("kafka_server_brokertopicmetrics_bytesout", "topic=\"large\""))
+                .isBetween(8_000.0, 16_000.0);
+    }
+
+    @Test
+    void anHttpWorkerTakesNoPartitionFromAJavaWorker() throws Exception {
+        QueueCalls queue = queue("mixed", 12);
+        queue.produceNumbered(1_200, 12);
+        JsonNode slow = queue.lease(1, HOUR).get(0);
+        List<String> done = new ArrayList<>();
+
+        try (var java = new KafkaShareConsumer<>(
+                Map.<String, Object>of("bootstrap.servers", nodes.bootstrapServers(), "group.id", queue.name),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            java.subscribe(List.of(queue.name));
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                java.poll(Duration.ofMillis(100)).forEach(record -> done.add(record.value()));
+                return done.size() >= 1_199;
+            });
+        }
+
+        assertThat(done)
+                .doesNotHaveDuplicates()
+                .doesNotContain(slow.at("/value/data").asText());
+    }
+}

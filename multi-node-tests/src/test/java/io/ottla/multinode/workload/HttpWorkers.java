@@ -1,0 +1,115 @@
+package io.ottla.multinode.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.TlsPorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.StreamSupport;
+import javax.net.ssl.SSLContext;
+
+/** The calls of a queue's HTTP workers. Each goes to a random node, as through a load balancer. Thread-safe. */
+final class HttpWorkers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HttpClient http;
+    private final String scheme;
+    private final ClusterOfProcesses cluster;
+    private final int nodes;
+    private final String group;
+    private final String records;
+
+    /** The group has the topic's name. */
+    HttpWorkers(ClusterOfProcesses cluster, String clusterId, String topic) {
+        Optional<SSLContext> tls = TlsPorts.of(cluster.node(1).addresses().http());
+        HttpClient.Builder client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
+        this.http = tls.map(client::sslContext).orElse(client).build();
+        this.scheme = tls.isPresent() ? "https://" : "http://";
+        this.cluster = cluster;
+        this.nodes = cluster.nodes().size();
+        this.group = "/v3/clusters/" + clusterId + "/share-groups/" + topic;
+        this.records = group + "/topics/" + topic + "/records?key_format=STRING&";
+    }
+
+    private HttpRequest.Builder to(String path) {
+        int node = 1 + ThreadLocalRandom.current().nextInt(nodes);
+        return HttpRequest.newBuilder(
+                        URI.create(scheme + cluster.node(node).addresses().http() + path))
+                .timeout(TIMEOUT);
+    }
+
+    /** Missing if the node does not answer. */
+    private JsonNode call(HttpRequest request) throws InterruptedException {
+        try {
+            return JSON.readTree(
+                    http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        } catch (IOException away) {
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** The jobs of one long poll; none if it fails. */
+    List<JsonNode> lease(int most, Duration lease) throws InterruptedException {
+        JsonNode answer = call(to(records + "timeout_ms=500&max_records=" + most + "&lease_ms=" + lease.toMillis())
+                .build());
+        return StreamSupport.stream(answer.path("data").spliterator(), false).toList();
+    }
+
+    /** Repeats a verdict until its outcome is known, and returns that answer. */
+    JsonNode say(JsonNode job, String verdict, BooleanSupplier goesOn) throws InterruptedException {
+        JsonNode answer = MissingNode.getInstance();
+        while (goesOn.getAsBoolean()
+                && !List.of(200, 40903, 40010)
+                        .contains(answer.path("error_code").asInt())) {
+            answer = call(to(group + "/receipts/" + job.path("receipt").asText() + "/" + verdict)
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .build());
+        }
+        return answer;
+    }
+
+    /** Opens a stream, and acknowledges nothing. Returns when the node has ended it, or after a while. */
+    void hang(Duration lease, Consumer<JsonNode> got) throws InterruptedException {
+        HttpRequest request = to(records + "max_records=3&lease_ms=" + lease.toMillis())
+                .header("Accept", "application/x-ndjson")
+                .build();
+        CompletableFuture<?> stream = http.sendAsync(request, HttpResponse.BodyHandlers.ofLines())
+                .thenAcceptAsync(
+                        response -> response.body()
+                                .filter(line -> line.contains("\"receipt\""))
+                                .forEach(line -> got.accept(parse(line))),
+                        work -> new Thread(work, "a hung worker").start());
+        try {
+            stream.get(10, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException cut) {
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+        }
+    }
+
+    private static JsonNode parse(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (IOException torn) {
+            return MissingNode.getInstance();
+        }
+    }
+}
