@@ -63,10 +63,10 @@ public final class HttpQueues {
             HttpQueues queues = new HttpQueues(
                     cluster.http(1), admin.describeCluster().clusterId().get(), producer);
             try {
-                for (int sample = 0; sample <= run.size(SAMPLES, 1); sample++) {
-                    double single = queues.jobsPerSecond(run.size(20_000, 200), 1);
-                    double hundreds = queues.jobsPerSecond(run.size(100_000, 1_000), 100);
-                    Percentiles delay = queues.delays(run.size(500, 20));
+                for (int sample = 0; sample <= run.rounds(SAMPLES); sample++) {
+                    double single = queues.jobsPerSecond(run.size(5_000, 200), 1);
+                    double hundreds = queues.jobsPerSecond(10 * run.size(5_000, 200), 100);
+                    Percentiles delay = queues.delays(run.size(5_000, 200) / 10);
                     if (sample > 0) {
                         recorder.add("single_jobs_per_s", single);
                         recorder.add("hundreds_jobs_per_s", hundreds);
