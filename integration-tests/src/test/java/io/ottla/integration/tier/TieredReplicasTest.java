@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -65,6 +67,13 @@ class TieredReplicasTest {
     void startAll() throws IOException {
         mount(store);
         cluster.startAll();
+        // A tiered topic is refused until every broker has found the store again.
+        NewTopic probe = new NewTopic("probe", 1, (short) 3).configs(Map.of("remote.storage.enable", "true"));
+        await().atMost(PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> admin.createTopics(List.of(probe), new CreateTopicsOptions().validateOnly(true))
+                        .all()
+                        .get());
     }
 
     @AfterAll
@@ -182,9 +191,9 @@ class TieredReplicasTest {
 
     @Test
     void aConsumerIsNotSentToAFollowerThatHasLostTheStore() throws Exception {
-        TieredTopic topic = TieredTopic.create(cluster, admin, "near", List.of(1, 2))
-                .write(0, 1_500)
-                .flushToStore();
+        TieredTopic topic =
+                TieredTopic.create(cluster, admin, "near", List.of(1, 2)).write(0, 1_500);
+        topic.set("ottla.tier.roll.ms=1", "local.retention.bytes=0");
         await().atMost(PATIENCE).until(() -> topic.localBytes(2) == 0);
         cluster.stopBroker(2);
         mount(Files.createDirectory(mounts.resolve("unmounted")));
