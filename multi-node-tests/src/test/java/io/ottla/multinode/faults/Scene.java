@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * What the acts of one round work with, and the steps that several acts share.
@@ -175,6 +177,8 @@ record Scene(
     void deleteTopic(String name) {
         try (Admin admin = JavaClients.admin(cluster().bootstrap())) {
             JavaClients.get(admin.deleteTopics(List.of(name)).all());
+        } catch (UnknownTopicIdException | UnknownTopicOrPartitionException repeated) {
+            note("the controller changed before it answered that " + name + " is deleted");
         }
     }
 

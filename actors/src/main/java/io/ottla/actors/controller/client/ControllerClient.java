@@ -2,11 +2,9 @@ package io.ottla.actors.controller.client;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.AskPattern;
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.RequestParts;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ElectionDecisions;
@@ -32,13 +30,13 @@ import org.apache.kafka.common.protocol.Errors;
  * have happened or not.
  */
 public final class ControllerClient {
-    private final ActorRef<Controller.Command> controller;
+    private final RequestSender sender;
     private final ActorSystem<?> system;
     private final MetadataCache metadata;
 
     /** A client of the controller behind this reference (its singleton proxy). */
     public ControllerClient(ActorRef<Controller.Command> controller, ActorSystem<?> system, MetadataCache metadata) {
-        this.controller = controller;
+        this.sender = new RequestSender(controller, system);
         this.system = system;
         this.metadata = metadata;
     }
@@ -71,7 +69,7 @@ public final class ControllerClient {
             List<Controller.ConfigChange> changes, boolean validateOnly, Duration timeout) {
         return RequestBatches.all(
                         RequestBatches.ofConfigs(changes),
-                        batch -> this.<Controller.ConfigsAltered>ask(
+                        batch -> sender.<Controller.ConfigsAltered>untilAnswered(
                                 replyTo -> new Controller.AlterConfigs(batch, validateOnly, replyTo), timeout))
                 .thenApply(answers -> new Controller.ConfigsAltered(
                         joined(answers, Controller.ConfigsAltered::results),
@@ -90,7 +88,7 @@ public final class ControllerClient {
         }
         return RequestBatches.all(
                         RequestBatches.ofSecurity(changes),
-                        batch -> this.<Controller.SecurityAltered>ask(
+                        batch -> sender.<Controller.SecurityAltered>untilAnswered(
                                 replyTo -> new Controller.AlterSecurity(batch, validateOnly, replyTo), timeout))
                 .thenCompose(answers -> shown(
                         last(answers, Controller.SecurityAltered::sequenceNr),
@@ -101,7 +99,8 @@ public final class ControllerClient {
     /** Changes the metadata of tiered storage, for this process of a broker. At most 200 changes fit into one request. */
     public CompletionStage<List<AlterTiers.Result>> alterTiers(
             int brokerId, long brokerEpoch, List<TierChange> changes, Duration timeout) {
-        return this.<AlterTiers.Altered>ask(replyTo -> new AlterTiers(brokerId, brokerEpoch, changes, replyTo), timeout)
+        return sender.<AlterTiers.Altered>once(
+                        replyTo -> new AlterTiers(brokerId, brokerEpoch, changes, replyTo), timeout)
                 .thenCompose(altered -> shown(altered.sequenceNr(), altered.results(), timeout));
     }
 
@@ -112,7 +111,7 @@ public final class ControllerClient {
 
     /** Takes a block of producer ids. */
     public CompletionStage<Controller.ProducerIdsAllocated> allocateProducerIds(int brokerId, Duration timeout) {
-        return ask(replyTo -> new Controller.AllocateProducerIds(brokerId, replyTo), timeout);
+        return sender.untilAnswered(replyTo -> new Controller.AllocateProducerIds(brokerId, replyTo), timeout);
     }
 
     /**
@@ -126,7 +125,7 @@ public final class ControllerClient {
                 partitions.orElseGet(() -> ElectionDecisions.needed(metadata.image(), kind));
         return RequestBatches.all(
                         RequestBatches.of(wanted),
-                        batch -> this.<Controller.LeadersElected>ask(
+                        batch -> sender.<Controller.LeadersElected>untilAnswered(
                                 replyTo -> new Controller.ElectLeaders(kind, batch, replyTo), timeout))
                 .thenApply(answers -> new Controller.LeadersElected(
                         joined(answers, Controller.LeadersElected::results),
@@ -139,7 +138,7 @@ public final class ControllerClient {
             List<Controller.Reassignment> wanted, boolean replicationFactorMayChange, Duration timeout) {
         return RequestBatches.all(
                         RequestBatches.of(wanted),
-                        batch -> this.<Controller.PartitionsReassigned>ask(
+                        batch -> sender.<Controller.PartitionsReassigned>untilAnswered(
                                 replyTo ->
                                         new Controller.ReassignPartitions(batch, replicationFactorMayChange, replyTo),
                                 timeout))
@@ -157,7 +156,7 @@ public final class ControllerClient {
                     "The controller is starting, or its node runs a version without a balancer: upgrade every node.",
                     Optional.empty()));
         }
-        return ask(Controller.DescribeBalance::new, timeout);
+        return sender.untilAnswered(Controller.DescribeBalance::new, timeout);
     }
 
     /** Forgets a broker. */
@@ -173,7 +172,8 @@ public final class ControllerClient {
 
     private CompletionStage<Controller.Changed> change(
             akka.japi.function.Function<ActorRef<Controller.Changed>, Controller.Request> request, Duration timeout) {
-        return ask(request, timeout).thenCompose(changed -> shown(changed.sequenceNr(), changed, timeout));
+        return sender.untilAnswered(request, timeout)
+                .thenCompose(changed -> shown(changed.sequenceNr(), changed, timeout));
     }
 
     private static <A, R> List<R> joined(List<A> answers, Function<A, List<R>> results) {
@@ -199,39 +199,11 @@ public final class ControllerClient {
             List<List<Q>> batches, TopicRequest<Q> request, Duration timeout) {
         return RequestBatches.all(
                         batches,
-                        batch -> this.<Controller.TopicsChanged>ask(replyTo -> request.of(batch, replyTo), timeout))
+                        batch -> sender.<Controller.TopicsChanged>untilAnswered(
+                                replyTo -> request.of(batch, replyTo), timeout))
                 .thenApply(answers -> new Controller.TopicsChanged(
                         joined(answers, Controller.TopicsChanged::results),
                         last(answers, Controller.TopicsChanged::sequenceNr)))
                 .thenCompose(changed -> shown(changed.sequenceNr(), changed, timeout));
-    }
-
-    /** On the dispatcher, because Akka's own stage would run each of its callbacks on a new thread where there are two cores. */
-    private <T> CompletionStage<T> ask(
-            akka.japi.function.Function<ActorRef<T>, Controller.Request> request, Duration timeout) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        AskPattern.<Controller.Command, T>ask(
-                        controller, replyTo -> toSend(request.apply(replyTo)), timeout, system.scheduler())
-                .whenCompleteAsync(
-                        (answer, failure) -> {
-                            if (failure == null) {
-                                result.complete(answer);
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        },
-                        system.executionContext());
-        return result;
-    }
-
-    /** What to send for a request; of one that is too large for a message, the last piece, once the others are sent. */
-    private Controller.Command toSend(Controller.Request request) {
-        if (!RequestBatches.isLarge(request)) {
-            return request;
-        }
-        List<Controller.RequestPart> pieces = new RequestParts(system).cut(request);
-        int last = pieces.size() - 1;
-        pieces.subList(0, last).forEach(controller::tell);
-        return pieces.get(last);
     }
 }
