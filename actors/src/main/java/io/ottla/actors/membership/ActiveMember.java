@@ -53,6 +53,10 @@ final class ActiveMember extends MembershipBehavior {
                     onExpelled(expelled.member());
                     return onClusterChanged();
                 })
+                .onMessage(MembershipProtocol.TakesLeave.class, leaver -> {
+                    exclusionCheck.takesLeave(leaver.member());
+                    return onClusterChanged();
+                })
                 .onMessage(MembershipProtocol.Tick.class, tick -> onTick())
                 .onMessage(MembershipProtocol.AskAdmission.class, asked -> {
                     downing.joinerHeard();

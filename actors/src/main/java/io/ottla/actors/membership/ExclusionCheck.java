@@ -53,6 +53,11 @@ final class ExclusionCheck {
         quarantinedPeers.add(incarnation);
     }
 
+    /** This incarnation leaves in order. */
+    void takesLeave(MemberAt incarnation) {
+        quarantinedPeers.takesLeave(incarnation);
+    }
+
     /** These are members now. */
     void members(List<MemberAt> members) {
         quarantinedPeers.heard(members);

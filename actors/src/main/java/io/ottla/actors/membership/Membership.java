@@ -194,7 +194,10 @@ public final class Membership {
         if (event instanceof ClusterEvent.MemberRemoved removed && !hasTakenLeave(removed.previousStatus())) {
             return new MembershipProtocol.Expelled(Wire.member(removed.member().uniqueAddress()));
         }
-        return new MembershipProtocol.ClusterChanged();
+        return event instanceof ClusterEvent.MemberRemoved
+                        || hasTakenLeave(event.member().status())
+                ? new MembershipProtocol.TakesLeave(Wire.member(event.member().uniqueAddress()))
+                : new MembershipProtocol.ClusterChanged();
     }
 
     private static boolean hasTakenLeave(MemberStatus last) {

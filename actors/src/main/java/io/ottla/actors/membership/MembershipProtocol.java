@@ -107,6 +107,9 @@ final class MembershipProtocol {
     /** A member was removed that had not taken leave: somebody has downed it. */
     record Expelled(MemberAt member) implements Local {}
 
+    /** A member leaves in order, or has left. */
+    record TakesLeave(MemberAt member) implements Local {}
+
     /** Another node has quarantined this one: it takes nothing from this incarnation any more. */
     record Quarantined(MemberAt by) implements Local {}
 

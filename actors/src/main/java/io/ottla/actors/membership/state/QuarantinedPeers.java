@@ -36,6 +36,13 @@ public final class QuarantinedPeers {
         quarantined.retainAll(newest.values());
     }
 
+    /** This incarnation leaves in order. It quarantines every member while it ends, and has removed none. */
+    public void takesLeave(MemberAt incarnation) {
+        newest.remove(incarnation.address(), incarnation);
+        quarantined.remove(incarnation);
+        retire(incarnation);
+    }
+
     /** Whether all that is known of the node at this address is an incarnation that is heard no more. */
     public boolean holds(NodeAddress address) {
         MemberAt known = newest.get(address);
@@ -49,10 +56,14 @@ public final class QuarantinedPeers {
         }
         MemberAt before = newest.put(incarnation.address(), incarnation);
         if (before != null && !before.equals(incarnation)) {
-            if (former.size() >= REMEMBERED_MAX) {
-                former.clear();
-            }
-            former.add(before);
+            retire(before);
         }
+    }
+
+    private void retire(MemberAt incarnation) {
+        if (former.size() >= REMEMBERED_MAX) {
+            former.clear();
+        }
+        former.add(incarnation);
     }
 }

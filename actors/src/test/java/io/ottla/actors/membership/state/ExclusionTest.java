@@ -69,6 +69,21 @@ class ExclusionTest {
         assertThat(exclusion.isCertain(0, quarantinedPeers)).isFalse();
     }
 
+    @Test
+    void votersThatLeaveInOrderHaveRemovedNobody() {
+        quarantinedPeers.heard(List.of(incarnation(1, 10), incarnation(2, 20), incarnation(3, 30)));
+        quarantinedPeers.add(incarnation(1, 10));
+        quarantinedPeers.takesLeave(incarnation(1, 10));
+        quarantinedPeers.takesLeave(incarnation(2, 20));
+        quarantinedPeers.heard(List.of(incarnation(2, 20)));
+        quarantinedPeers.add(incarnation(2, 20));
+        quarantinedPeers.add(incarnation(3, 30));
+        assertThat(exclusion.isCertain(0, quarantinedPeers)).isFalse();
+
+        quarantinedPeers.add(incarnation(2, 21));
+        assertThat(exclusion.isCertain(0, quarantinedPeers)).isTrue();
+    }
+
     private static MemberAt incarnation(int node, long uid) {
         return new MemberAt(Nodes.address(node), uid);
     }
