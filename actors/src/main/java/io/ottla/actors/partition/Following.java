@@ -145,13 +145,17 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
-            } else if (log.giveUpIfOutdated(answer.records(), answer.highWatermark())) {
+            } else if (log.giveUpIfOutdated(leader(), answer.records(), answer.highWatermark())) {
                 publish();
                 fetchOnceSafe();
             } else {
                 take(answer);
             }
         });
+    }
+
+    private int leader() {
+        return role == null ? PartitionImage.NO_LEADER : role.partition().leader();
     }
 
     private void compareStart(long leaderStart) {

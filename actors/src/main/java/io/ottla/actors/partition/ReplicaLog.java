@@ -4,6 +4,7 @@ import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.state.FirstCopy;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.Losses;
@@ -27,9 +28,13 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The log of a replica with its settings, handed from one role to the next. */
 final class ReplicaLog implements MirrorLog {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLog.class);
+
     private final Replica replica;
     private final RefusedBatches refused = new RefusedBatches();
     private final TieredLog tiered;
@@ -49,6 +54,8 @@ final class ReplicaLog implements MirrorLog {
 
     /** Whether the log may have missed deletions, and has not caught up since. Null before its first role. */
     private @Nullable Boolean outdated;
+
+    private final FirstCopy firstCopy = new FirstCopy();
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
@@ -176,9 +183,17 @@ final class ReplicaLog implements MirrorLog {
         counted = !partition.emptied().contains(replica.nodeId());
     }
 
-    /** Sets the log aside if these batches of its leader show that it has missed deletions. Returns whether it did. */
-    boolean giveUpIfOutdated(MemoryRecords batches, long leaderHighWatermark) {
+    /** Gives the log up if these batches of its leader show that it may have missed deletions. Returns whether it did. */
+    boolean giveUpIfOutdated(int leader, MemoryRecords batches, long leaderHighWatermark) {
         long end = log.view().logEndOffset();
+        long start = log.view().logStartOffset();
+        if (config().isCompacted() && firstCopy.mustRestart(leader, end == start, end, batches, leaderHighWatermark)) {
+            LOG.info(
+                    "{}: copying the compacted log again, because its leader has changed during the copy",
+                    replica.handle().id());
+            copyAgainFrom(start);
+            return true;
+        }
         if (!Boolean.TRUE.equals(outdated)) {
             return false;
         }

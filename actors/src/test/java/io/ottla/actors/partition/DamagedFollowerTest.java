@@ -98,14 +98,33 @@ class DamagedFollowerTest {
                         .deleteRetentionMs(old ? 1_000 : Long.MAX_VALUE)
                         .build());
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
-        MemoryRecords batch =
-                MemoryRecords.withRecords(next, Compression.NONE, 1, new SimpleRecord(new byte[1], new byte[1]));
 
-        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batch, next + 1, 0));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(next), next + 1, 0));
         replica.pass(10_000);
 
         assertThat(replica.fetches).last().extracting(FetchFrom::offset).isEqualTo(fetchedFrom);
         assertThat(strays().findAny().isPresent()).isEqualTo(fetchedFrom == 0);
+    }
+
+    @ParameterizedTest(name = "the first leader has {0} records; node {1} goes on at {2}")
+    @CsvSource({"9, 3, 5, 0", "9, 3, 1, 2", "9, 2, 5, 6", "1, 3, 5, 6"})
+    void aNewCompactedLogIsCopiedAgainIfAnotherLeaderHasCompactedWhatFollows(
+            long firstEnd, int leader, long next, long fetchedFrom) {
+        ScriptedReplica replica = new ScriptedReplica(new InMemoryDisk(), COMPACTED);
+        List<Integer> all = List.of(1, 2, 3);
+        replica.tell(new Partition.Follow(Images.of(2, 1, 1, all, List.of(2, 3))));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(0), firstEnd, 0));
+        replica.pass(1_000);
+
+        replica.tell(new Partition.Follow(Images.of(leader, 2, 2, all, List.of(2, 3))));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(next), 9, 0));
+        replica.pass(10_000);
+
+        assertThat(replica.fetches).last().extracting(FetchFrom::offset).isEqualTo(fetchedFrom);
+    }
+
+    private static MemoryRecords batchAt(long offset) {
+        return MemoryRecords.withRecords(offset, Compression.NONE, 1, new SimpleRecord(new byte[1], new byte[1]));
     }
 
     /** Reads fail until the file is set aside. */
