@@ -2,6 +2,7 @@ package io.ottla.coordinators.delivery;
 
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.Demand;
 import io.ottla.coordinators.delivery.state.Selection;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -90,17 +91,16 @@ final class RecordPicker {
             return budget.demand().maxRecords() > 0 && !budget.demand().busy() ? Result.EXHAUSTED : Result.DONE;
         }
         Selection selection = found.get();
-        if (!budget.first()) {
-            selection.accompany();
-        }
-        ReadResult result = log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first())
-                .orThrow();
-        if (result instanceof ReadResult.Loading loading) {
-            if (!loading.ended().equals(awaitedLoad)) {
-                awaitedLoad = loading.ended();
-                awaitedLoad.thenRun(wake);
+        ReadResult result = read(selection, budget, log, end);
+        if (result instanceof ReadResult.Loading || result instanceof ReadResult.Unavailable) {
+            // A retry that waits for the store must not stop the records on the disk.
+            Optional<Selection> local = partition.select(budget.demand(), log.localStartOffset(), end);
+            if (local.isEmpty()) {
+                result.orThrow();
+                return Result.EXHAUSTED;
             }
-            return Result.EXHAUSTED;
+            selection = local.get();
+            result = read(selection, budget, log, end);
         }
         if (!(result instanceof ReadResult.Read read)) {
             return Result.AGAIN;
@@ -111,13 +111,25 @@ final class RecordPicker {
                     rules.committedOnly() && !read.slice().isEmpty()
                             ? log.abortedTransactions(selection.nextOffset(), read.slice(), end)
                             : Optional.of(List.of());
-            if (aborted.isEmpty() || !pick.scan(aborted.get(), budget.demand().exact())) {
+            if (aborted.isEmpty() || !pick.scan(aborted.get(), budget.demand())) {
                 return Result.AGAIN;
             }
             return deliver(fetch, budget, pick);
         } finally {
             pick.release();
         }
+    }
+
+    private ReadResult read(Selection selection, FetchBudget budget, LogView log, long end) {
+        if (!budget.first()) {
+            selection.accompany();
+        }
+        ReadResult result = log.read(selection.nextOffset(), budget.maxBytes(), end, budget.first());
+        if (result instanceof ReadResult.Loading loading && !loading.ended().equals(awaitedLoad)) {
+            awaitedLoad = loading.ended();
+            awaitedLoad.thenRun(wake);
+        }
+        return result;
     }
 
     private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick) {
@@ -156,11 +168,17 @@ final class RecordPicker {
             this.slice = slice;
         }
 
-        /** Offers the batches to the selection. Returns false if the log was cut meanwhile. */
-        boolean scan(List<AbortedTransaction> aborted, boolean exact) {
+        /**
+         * Offers the batches to the selection. Returns false if the log was cut meanwhile. For leases it skips the markers that follow,
+         * which would count as waiting jobs until the next fetch.
+         */
+        boolean scan(List<AbortedTransaction> aborted, Demand demand) {
             slice.visitBatches(batch -> {
-                boolean deliverable = !isAborted(batch, aborted);
-                boolean byRecord = exact && deliverable && batch.hasHoles();
+                boolean deliverable = !isAborted(batch, aborted) && !(batch.control() && demand.forLeases());
+                if (selection.isFull() && (deliverable || !selection.endsBefore(batch.baseOffset()))) {
+                    return false;
+                }
+                boolean byRecord = demand.exact() && deliverable && batch.hasHoles();
                 boolean chosen = byRecord
                         ? CompactedBatch.offer(selection, batch, slice.copyOf(batch))
                         : selection.offer(batch.baseOffset(), batch.lastOffset(), deliverable);
@@ -168,12 +186,12 @@ final class RecordPicker {
                     from = from < 0 ? batch.position() : from;
                     to = batch.position() + batch.size();
                 }
-                return !selection.isFull();
+                return !selection.isFull() || demand.forLeases();
             });
             return !slice.isOutdated();
         }
 
-        /** A marker is acquired like a record, and the member acknowledges it as a gap. */
+        /** A marker is no part of its transaction: a Kafka member acquires it like a record, and acknowledges it as a gap. */
         private static boolean isAborted(SlicedBatch batch, List<AbortedTransaction> aborted) {
             return batch.transactional()
                     && !batch.control()

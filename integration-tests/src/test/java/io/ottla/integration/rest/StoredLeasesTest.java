@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -114,6 +115,37 @@ class StoredLeasesTest {
         assertThat(queue.acceptAll(1, jobs)).hasSize(9).containsOnly(200);
         assertThat(queue.acceptAll(2, jobs)).as("a repetition").containsOnly(200);
         assertThat(queue.whyEmpty(3)).isEqualTo("no_records");
+    }
+
+    @Test
+    void theMarkerBehindALeasedJobDoesNotWait() throws Exception {
+        QueueCalls queue = queue("marked", 1);
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer("test", Map.of("transactional.id", "marked"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            List.of("first", "second")
+                    .forEach(job ->
+                            producer.send(new ProducerRecord<>(queue.name, job.getBytes(StandardCharsets.UTF_8))));
+            producer.commitTransaction();
+        }
+        await().atMost(PATIENCE)
+                .until(() -> admin.listOffsets(Map.of(new TopicPartition(queue.name, 0), OffsetSpec.latest()))
+                                .all()
+                                .get()
+                                .values()
+                                .iterator()
+                                .next()
+                                .offset()
+                        == 3);
+
+        for (String job : List.of("first 1", "second 1")) {
+            JsonNode leased = queue.leaseOne(1);
+            assertThat(QueueCalls.delivery(leased)).isEqualTo(job);
+            queue.settle(1, leased, "accept");
+        }
+
+        assertThat(queue.describe(1).path("waiting").asInt(-1)).isZero();
     }
 
     @Test

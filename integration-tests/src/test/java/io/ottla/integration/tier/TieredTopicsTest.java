@@ -238,26 +238,63 @@ class TieredTopicsTest {
         topic.flushToStore();
         AlterConfigOp reset = new AlterConfigOp(
                 new ConfigEntry("share.auto.offset.reset", "by_duration:PT2H"), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "workers"), List.of(reset)))
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "queue"), List.of(reset)))
                 .all()
                 .get();
 
         List<Integer> seen = new ArrayList<>();
-        try (ShareConsumer<String, String> worker = new KafkaShareConsumer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "workers"),
-                new StringDeserializer(),
-                new StringDeserializer())) {
-            worker.subscribe(List.of("queue"));
-            await().atMost(PATIENCE)
-                    .pollInSameThread()
-                    .pollInterval(Duration.ofMillis(1))
-                    .until(() -> {
-                        worker.poll(Duration.ofMillis(100)).forEach(record -> seen.add(TieredTopic.number(record)));
-                        return seen.size() >= 1_800;
-                    });
+        try (ShareConsumer<String, String> worker = worker("queue")) {
+            work(worker, seen, 1_800);
         }
 
         assertThat(seen).isEqualTo(numbers(1_200, 3_000));
+    }
+
+    @Test
+    void aRetryThatWaitsForTheStoreStopsNoJobOnTheDisk() throws Exception {
+        TieredTopic topic = topic("retries").write(0, 1);
+        AlterConfigOp reset =
+                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "retries"), List.of(reset)))
+                .all()
+                .get();
+        List<Integer> seen = new ArrayList<>();
+        try (ShareConsumer<String, String> first = worker("retries")) {
+            work(first, seen, 1);
+        }
+        topic.flushToStore().write(1, 11);
+        Path mounted = topic.folderIn(store).getParent();
+        Path away = Files.move(mounted, store.resolve("away"));
+        try (ShareConsumer<String, String> second = worker("retries")) {
+            try {
+                work(second, seen, 11);
+            } finally {
+                Files.move(away, mounted);
+            }
+            work(second, seen, 12);
+        }
+
+        assertThat(seen).startsWith(numbers(0, 11).toArray(Integer[]::new)).endsWith(0);
+    }
+
+    private static ShareConsumer<String, String> worker(String queue) {
+        ShareConsumer<String, String> worker = new KafkaShareConsumer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", queue),
+                new StringDeserializer(),
+                new StringDeserializer());
+        worker.subscribe(List.of(queue));
+        return worker;
+    }
+
+    /** A worker that is closed then releases the records of its last poll. */
+    private static void work(ShareConsumer<String, String> worker, List<Integer> seen, int count) {
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .until(() -> {
+                    worker.poll(Duration.ofMillis(100)).forEach(record -> seen.add(TieredTopic.number(record)));
+                    return seen.size() >= count;
+                });
     }
 
     @Test

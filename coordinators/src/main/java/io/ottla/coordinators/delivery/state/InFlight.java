@@ -70,14 +70,14 @@ final class InFlight {
                 .values();
     }
 
-    /** The first offset that may be delivered, if the log has it; -1 if there is no room for new records. */
-    long next(DeliveryRules rules, Predicate<Standing> wanted) {
-        for (Run run : runs.values()) {
+    /** The first offset from this one on that may be delivered, if the log has it; -1 if there is none, or no room for new records. */
+    long next(DeliveryRules rules, Predicate<Standing> wanted, long from) {
+        for (Run run : overlapping(from, end)) {
             if (wanted.test(run.standing())) {
-                return run.first();
+                return Math.max(from, run.first());
             }
         }
-        return DeliveryTally.of(this).room(rules) > 0 ? end : -1;
+        return end >= from && DeliveryTally.of(this).room(rules) > 0 ? end : -1;
     }
 
     /** Changes the standing of these offsets. Those below the start offset are ignored, and those beyond the end are new. */
@@ -135,10 +135,24 @@ final class InFlight {
         return held;
     }
 
-    /** Archives what the log has lost, and returns whether there was any. A lease runs on, and a failed record still gets its dead letter. */
-    boolean removeBelow(long offset) {
-        Predicate<Standing> open = standing -> !standing.isLeased()
-                && (standing.state() == DeliveryState.AVAILABLE || standing.state() == DeliveryState.ACQUIRED);
+    /** Archives the waiting records among these offsets, which have none. One that was delivered before counts as removed. */
+    void skip(long first, long last) {
+        long lost = overlapping(first, last).stream()
+                .filter(run ->
+                        run.state() == DeliveryState.AVAILABLE && run.standing().deliveryCount() > 0)
+                .mapToLong(run -> run.within(first, last).size())
+                .sum();
+        drops = drops.plus(new Drops(0, 0, lost));
+        change(first, last, standing -> standing.state() == DeliveryState.AVAILABLE ? Standing.FINISHED : standing);
+    }
+
+    /**
+     * Archives what the log has lost, and returns whether there was any. A failed record still gets its dead letter. A held one waits for
+     * its verdict, except below level 4, where it would stop its partition.
+     */
+    boolean removeBelow(long offset, DeliveryRules rules) {
+        Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE
+                || (standing.state() == DeliveryState.ACQUIRED && !rules.atLevel4());
         long waited = Math.max(0, offset - end);
         boolean any = waited > 0;
         for (Run run : overlapping(0, offset - 1)) {

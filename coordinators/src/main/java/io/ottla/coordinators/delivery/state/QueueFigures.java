@@ -55,16 +55,18 @@ public record QueueFigures(
                 firstOpen = batch.first() <= firstOpen ? Math.max(firstOpen, batch.last() + 1) : firstOpen;
             }
         }
-        long inLocks = Math.max(0, Math.min(locked, open));
+        // A later lock lies above the log start, and its fetch has archived the other removed records.
+        long removedInLocks = Math.max(0, Math.min(locked, removed));
+        long inLocks = Math.max(0, Math.min(locked - removedInLocks, open));
         long oldest = Math.min(firstOpen, firstLeased.orElse(firstOpen));
         return new QueueFigures(
                 Math.max(0, open - inLocks),
-                leased + inLocks,
+                leased + inLocks + removedInLocks,
                 delayed,
                 failed,
                 oldest < logEnd ? oldest : -1,
                 -1,
-                state.drops().plus(new Drops(0, 0, removed)));
+                state.drops().plus(new Drops(0, 0, removed - removedInLocks)));
     }
 
     /** With the age of the oldest record. */

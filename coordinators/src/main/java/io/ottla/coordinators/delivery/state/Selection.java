@@ -71,10 +71,15 @@ public final class Selection {
         return full || taken >= limit;
     }
 
+    /** Whether a batch that begins at this offset follows the chosen records, and leaves none of theirs behind. */
+    public boolean endsBefore(long baseOffset) {
+        return !full && cursor == baseOffset;
+    }
+
     /**
      * Offers the next batch, and returns whether any of its records is chosen.
      *
-     * @param deliverable false for an aborted batch under read_committed
+     * @param deliverable false for a batch without a job, such as an aborted one under read_committed
      */
     public boolean offer(long baseOffset, long lastOffset, boolean deliverable) {
         long before = taken;

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
@@ -195,6 +194,11 @@ public final class SharePartition {
 
     /** Begins to choose records for a fetch; empty if none can be delivered below this offset. */
     public Optional<Selection> select(Demand demand, long readableEnd) {
+        return select(demand, 0, readableEnd);
+    }
+
+    /** The same, but the records before {@code from} stay as they are. */
+    public Optional<Selection> select(Demand demand, long from, long readableEnd) {
         if (records == null
                 || !sync.isStored(firstChange)
                 || sync.failure() != Errors.NONE
@@ -202,7 +206,7 @@ public final class SharePartition {
             return Optional.empty();
         }
         DeliveryRules rules = host.rules();
-        long next = records.next(rules, standing -> demand.wants(standing, rules));
+        long next = records.next(rules, standing -> demand.wants(standing, rules), from);
         return next < 0 || next >= readableEnd
                 ? Optional.empty()
                 : Optional.of(new Selection(records, rules, demand, next));
@@ -241,22 +245,16 @@ public final class SharePartition {
 
     /** Archives the offsets in which a selection found nothing to deliver, and returns whether there were any. */
     public boolean skip(Selection selection, long nowMs) {
-        selection.skipped.forEach(run ->
-                archive(run.first(), run.last(), standing -> standing.state() == DeliveryState.AVAILABLE, nowMs));
+        for (Run run : selection.skipped) {
+            Objects.requireNonNull(records).skip(run.first(), run.last());
+            sync.changed(nowMs);
+        }
         return !selection.skipped.isEmpty();
     }
 
     /** Archives what the log has lost. */
     public void logStartsAt(long offset, long nowMs) {
-        if (records != null && offset > records.start() && records.removeBelow(offset)) {
-            sync.changed(nowMs);
-        }
-    }
-
-    private void archive(long first, long last, Predicate<Standing> which, long nowMs) {
-        if (records != null) {
-            records.change(
-                    first, last, standing -> which.test(standing) ? standing.ended(DeliveryState.ARCHIVED) : standing);
+        if (records != null && offset > records.start() && records.removeBelow(offset, host.rules())) {
             sync.changed(nowMs);
         }
     }
@@ -356,9 +354,15 @@ public final class SharePartition {
 
     /** Archives failed records, because their dead letters are committed or the group has no dead-letter queue any more. */
     public void buried(List<Run> failed, int load, long nowMs) {
-        if (load == loads) {
-            failed.forEach(run ->
-                    archive(run.first(), run.last(), standing -> standing.state() == DeliveryState.ARCHIVING, nowMs));
+        if (load != loads || records == null) {
+            return;
+        }
+        for (Run run : failed) {
+            records.change(
+                    run.first(),
+                    run.last(),
+                    standing -> standing.state() == DeliveryState.ARCHIVING ? Standing.FINISHED : standing);
+            sync.changed(nowMs);
         }
     }
 
@@ -391,7 +395,7 @@ public final class SharePartition {
 
     /** Whether the limit of records in flight keeps it from delivering. */
     public boolean isFull() {
-        return records != null && records.next(host.rules(), Standing::isDue) < 0;
+        return records != null && records.next(host.rules(), Standing::isDue, 0) < 0;
     }
 
     /** Its records, counted; empty while its state is not loaded. */

@@ -171,6 +171,50 @@ class LeasesTest {
     }
 
     @Test
+    void aMembersVerdictsCountAlthoughRetentionHasRemovedItsRecords() {
+        queue.deadLetterTopic = "dlq.jobs";
+        queue.fetch("java", 3, true);
+        queue.partition.logStartsAt(10, queue.nowMs);
+        QueueFigures meanwhile =
+                QueueFigures.of(queue.sync().coordinator.stored(), 10, queue.logEnd, 3, queue.wallMs());
+        assertThat(meanwhile)
+                .extracting(QueueFigures::waiting, QueueFigures::held, QueueFigures::drops)
+                .containsExactly(990L, 3L, new Drops(0, 0, 7));
+
+        queue.say(
+                "java",
+                new Acknowledgement(0, 0, AcknowledgementType.ACCEPT),
+                new Acknowledgement(1, 1, AcknowledgementType.REJECT),
+                new Acknowledgement(2, 2, AcknowledgementType.RELEASE));
+
+        assertThat(queue.partition.failed()).extracting(Run::first).containsExactly(1L);
+        assertThat(figures(10).drops()).isEqualTo(new Drops(1, 0, 8));
+    }
+
+    @Test
+    void aRetryThatCompactionHasRemovedIsCounted() {
+        say(lease(HOUR_MS), Kind.RELEASE);
+        queue.deliverable = base -> base > 0;
+
+        assertThat(queue.fetch(PROXY)).containsExactly("10-10/1");
+        assertThat(figures(0).drops()).isEqualTo(new Drops(0, 0, 1));
+    }
+
+    @Test
+    void aSelectionFromAnOffsetLeavesEarlierRetriesWaiting() {
+        queue.fetch("java", 10, true);
+        queue.say("java", 0, 9, AcknowledgementType.RELEASE);
+
+        assertThat(queue.partition.select(PROXY, 5, queue.logEnd).map(Selection::nextOffset))
+                .contains(5L);
+        assertThat(queue.partition.select(PROXY, 10, queue.logEnd).map(Selection::nextOffset))
+                .contains(10L);
+        assertThat(queue.partition.select(PROXY, 11, queue.logEnd))
+                .as("new records come in order")
+                .isEmpty();
+    }
+
+    @Test
     void aLeaderThatCannotStoreAFailureWritesNoDeadLetter() {
         queue.deliveryLimit = 1;
         queue.deadLetterTopic = "dlq.jobs";

@@ -46,7 +46,7 @@ final class DeleteShareGroupOffsetsHandler
         Reply<ShareGroupDescription> described = group -> group.refusal()
                 .ifPresentOrElse(
                         refusal -> reply.complete(refused(refusal)),
-                        () -> delete(cluster, request, group.initialized(), reply));
+                        () -> delete(cluster, request, group.initialized().plus(group.added()), reply));
         ShareAccess.refusal(cluster, Operation.DELETE, request.groupId())
                 .map(ShareGroupDescription::refused)
                 .ifPresentOrElse(

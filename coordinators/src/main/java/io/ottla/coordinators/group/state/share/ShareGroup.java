@@ -124,12 +124,14 @@ public final class ShareGroup {
         List<ShareGroupDescription.Member> members = new ArrayList<>();
         subscriptions.forEach((member, subscription) ->
                 members.add(new ShareGroupDescription.Member(member, subscription, assignmentOf(member))));
-        PartitionSet added = StatePartitions.allOf(
-                        states.initialized().topics().stream().flatMap(id -> context.topics().get().topic(id).stream()))
-                .filter((topic, number) ->
-                        !states.initialized().contains(topic, number) && states.isNew(topic, number));
         return new ShareGroupDescription(
-                Optional.empty(), state(), epoch(), targetEpoch.epoch(), members, states.initialized(), added);
+                Optional.empty(),
+                state(),
+                epoch(),
+                targetEpoch.epoch(),
+                members,
+                states.initialized(),
+                states.added(context.topics().get()));
     }
 
     ShareAssignment assignmentOf(String memberId) {

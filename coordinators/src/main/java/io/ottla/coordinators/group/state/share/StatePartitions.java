@@ -44,6 +44,19 @@ public record StatePartitions(
         return first == null ? hasState(topic) : partition >= first;
     }
 
+    /** The partitions without a state that will begin at their first record: added ones, and those of a topic that was made anew. */
+    PartitionSet added(TopicsView topics) {
+        Stream<TopicFacts> known = Stream.concat(
+                initialized.topics().stream().flatMap(id -> topics.topic(id).stream()),
+                newFrom.keySet().stream().flatMap(name -> topics.topic(name).stream()));
+        PartitionSet.Builder added = new PartitionSet.Builder();
+        known.distinct()
+                .forEach(topic -> IntStream.range(newFrom.getOrDefault(topic.name(), 0), topic.partitions())
+                        .filter(number -> !initialized.contains(topic.id(), number))
+                        .forEach(number -> added.add(topic.id(), number)));
+        return added.build();
+    }
+
     private boolean hasState(Uuid topic) {
         return initialized.topics().contains(topic);
     }

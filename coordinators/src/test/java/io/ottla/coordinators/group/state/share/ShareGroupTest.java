@@ -113,10 +113,12 @@ class ShareGroupTest {
         commit(jobs.forgetDeletedTopics());
         takeOver();
         topics = topics.with("jobs", 2);
+        assertThat(group.describe().added().partitions(JOBS)).containsExactly(0, 1);
 
         join("b");
 
         assertThat(finishJob(Errors.NONE).requests()).containsExactly(initialize(0, 0, 0), initialize(1, 0, 0));
+        assertThat(group.describe().added().isEmpty()).isTrue();
         assertThat(group.states.newFrom()).isEmpty();
     }
 
