@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -48,6 +50,7 @@ class StoredLeasesTest {
                 .brokers(3)
                 .set("share.coordinator.state.topic.num.partitions", "1")
                 .set("auto.create.topics.enable", "false")
+                .set("group.share.min.record.lock.duration.ms", "1000")
                 .set("errors.deadletterqueue.auto.create.topics.enable", "true")
                 .start();
         admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()));
@@ -261,6 +264,52 @@ class StoredLeasesTest {
             queue.settle(2, longJob, "accept");
             assertThat(delivery(nextJob(socket))).isEqualTo("poison 3");
         }
+    }
+
+    /** The stream is never idle by itself, and its jobs outlast the lock under which the record can wait for it. */
+    @Test
+    void aLastDeliveryReachesAStreamThatAlwaysHasALongJob() throws Exception {
+        QueueCalls queue = queue("busy", 1, "share.delivery.count.limit", "3", "share.record.lock.duration.ms", "1000");
+        queue.produce("poison");
+        queue.produceNumbered(1_000, 1);
+        try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=3&" + HOUR)) {
+            for (JsonNode job = nextJob(socket); !delivery(job).equals("poison 3"); job = nextJob(socket)) {
+                int number = job.path("offset").asInt();
+                assertThat(number).as("jobs that pass the last delivery").isLessThan(40);
+                if (number == 0) {
+                    queue.settle(1, job, "release");
+                } else {
+                    acceptAfter(1_500 + number % 3 * 700L, queue, job);
+                }
+            }
+        }
+    }
+
+    @Test
+    void newJobsGetTurnsAmongManyLastDeliveries() throws Exception {
+        QueueCalls queue = queue("outage", 1, "share.delivery.count.limit", "3");
+        queue.produceNumbered(100, 1);
+        for (int round = 0; round < 2; round++) {
+            List<JsonNode> failing = new ArrayList<>();
+            while (failing.size() < 100) {
+                failing.addAll(queue.lease(1, "max_records=100"));
+            }
+            failing.forEach(job -> queue.settle(1, job, "release"));
+        }
+        queue.produce("new");
+
+        try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=50&" + HOUR)) {
+            int lastDeliveries = 0;
+            for (JsonNode job = nextJob(socket); !delivery(job).equals("new 1"); job = nextJob(socket)) {
+                assertThat(++lastDeliveries).isLessThan(60);
+                acceptAfter(200, queue, job);
+            }
+        }
+    }
+
+    private static void acceptAfter(long workMs, QueueCalls queue, JsonNode job) {
+        var unused = CompletableFuture.runAsync(
+                () -> queue.say(1, job, "accept"), CompletableFuture.delayedExecutor(workMs, TimeUnit.MILLISECONDS));
     }
 
     private static JsonNode nextJob(SocketClient socket) throws Exception {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.UnfitData;
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -46,8 +47,10 @@ public final class DeadLetters {
      */
     public static ProducerRecord<byte @Nullable [], byte @Nullable []> restored(
             ConsumerRecord<byte[], byte[]> record, String topic, int partitions) {
-        if (record.key() == null
-                && record.value() == null
+        boolean keyIsMadeUp = hasMadeUpKey(record);
+        byte[] key = keyIsMadeUp ? null : record.key();
+        if (key == null
+                && (record.value() == null || (keyIsMadeUp && record.value().length == 0))
                 && record.headers().lastHeader("__dlq.errors.topic") != null) {
             throw new UnfitData(
                     "the share group did not copy the record into its dead letter; produce it again from its offset in "
@@ -62,7 +65,16 @@ public final class DeadLetters {
         List<Header> own = Stream.of(record.headers().toArray())
                 .filter(header -> !OF_FAILURE.matcher(header.key()).matches())
                 .toList();
-        return new ProducerRecord<>(topic, partition, record.key(), record.value(), own);
+        return new ProducerRecord<>(topic, partition, key, record.value(), own);
+    }
+
+    /** In a compacted topic, a share group gives a letter without a key one that names its origin, and a letter without a value an empty one. */
+    private static boolean hasMadeUpKey(ConsumerRecord<byte[], byte[]> record) {
+        Object[] origin = Stream.of("group", "topic", "partition", "offset")
+                .map(part -> record.headers().lastHeader("__dlq.errors." + part))
+                .map(header -> header == null || header.value() == null ? "" : new String(header.value(), UTF_8))
+                .toArray();
+        return Arrays.equals(record.key(), "%s:%s-%s-%s".formatted(origin).getBytes(UTF_8));
     }
 
     /** The number in a header that Spring writes as big-endian bytes. */

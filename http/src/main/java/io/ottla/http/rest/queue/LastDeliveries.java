@@ -7,17 +7,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds workers for records on their last delivery, which go only to a worker that holds nothing else (G5). If all workers are busy, one
  * stream gets no records until its leases have ended. A stream with long jobs is not kept waiting: the record goes back, and the next
- * attempt comes later and lasts longer.
+ * attempt comes later and lasts longer. A wait may outlast the record's lock. The stream then fetches the record again when it is idle.
  */
 final class LastDeliveries {
     private static final long FIRST_WAIT_MS = 1_000;
 
-    /** The pause between two attempts is so many times the first one's length. */
-    private static final int PAUSE_FACTOR = 4;
+    /** The longest lease. */
+    private static final long LONGEST_WAIT_MS = 12 * 3_600_000;
+
+    /** The pause after an attempt, and the next attempt, are so many times its length. */
+    private static final int FACTOR = 4;
+
+    /** After an outage, many records may be on their last delivery. When they have had the workers for so long, the others get a turn. */
+    private static final long TURN_MS = 5_000;
+
+    /** Long enough for a fetch from each leader. */
+    static final long OTHERS_TURN_MS = 300;
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final WaitingRequests leaseRequests;
     private final BiConsumer<LeaseRequest, Locked> handOver;
@@ -25,6 +37,11 @@ final class LastDeliveries {
     /** By the stream that waits for the record. */
     private final Map<Worker, Kept> kept = new LinkedHashMap<>();
 
+    /** The stream that still waits after its record has gone back. */
+    private @Nullable Drain drain;
+
+    private long turnSinceMs = NEVER;
+    private long othersTurnUntilMs = Long.MIN_VALUE;
     private long waitMs = FIRST_WAIT_MS;
     private long pausedUntilMs = Long.MIN_VALUE;
 
@@ -33,6 +50,8 @@ final class LastDeliveries {
 
     private record Kept(Locked locked, long sinceMs, long untilMs) {}
 
+    private record Drain(Worker worker, long sinceMs) {}
+
     LastDeliveries(WaitingRequests leaseRequests, BiConsumer<LeaseRequest, Locked> handOver) {
         this.leaseRequests = leaseRequests;
         this.handOver = handOver;
@@ -40,7 +59,16 @@ final class LastDeliveries {
 
     /** Whether a stream may begin to wait for such a record. */
     boolean mayWait(long nowMs) {
-        return kept.isEmpty() && nowMs >= pausedUntilMs;
+        return kept.isEmpty() && drain == null && nowMs >= pausedUntilMs;
+    }
+
+    /** Whether fetches must pass such records now, although a worker could take them. */
+    boolean isOthersTurn(long nowMs) {
+        if (nowMs - TURN_MS >= turnSinceMs) {
+            turnSinceMs = NEVER;
+            othersTurnUntilMs = nowMs + OTHERS_TURN_MS;
+        }
+        return nowMs < othersTurnUntilMs;
     }
 
     /** Gives one such record to an idle worker, keeps it for a busy one, or gives it back. */
@@ -69,7 +97,13 @@ final class LastDeliveries {
             if (own != null && !own.locked().equals(locked)) {
                 giveBack(own.locked());
             }
+            Drain needless = drain;
+            drain = null;
+            if (needless != null && !needless.worker().equals(request.worker)) {
+                resume(needless.worker(), MemberContext.nowMs());
+            }
             waitMs = FIRST_WAIT_MS;
+            turnSinceMs = Math.min(turnSinceMs, MemberContext.nowMs());
             request.worker.alone = true;
             handOver.accept(request, locked);
         });
@@ -84,18 +118,42 @@ final class LastDeliveries {
                 continue;
             }
             if (nowMs >= one.untilMs() || one.locked().session().hasEnded()) {
-                waitMs = Math.max(FIRST_WAIT_MS, 2 * (one.untilMs() - one.sinceMs()));
-                pausedUntilMs = nowMs + PAUSE_FACTOR * (nowMs - one.sinceMs());
                 giveBack(one.locked());
-                resume(worker, nowMs);
+                kept.remove(worker);
+                if (drain == null && one.locked().fetch().terms.areTold()) {
+                    drain = new Drain(worker, one.sinceMs());
+                } else {
+                    resume(worker, nowMs);
+                }
             } else if (giveToIdle(one.locked()) && kept.containsKey(worker)) {
                 resume(worker, nowMs);
             }
+        }
+        if (drain != null) {
+            endIfOver(drain, nowMs);
+        }
+    }
+
+    private void endIfOver(Drain waiting, long nowMs) {
+        Worker worker = waiting.worker();
+        long lastedMs = nowMs - waiting.sinceMs();
+        if (worker.leases == 0 || !worker.alone || worker.isClosed()) {
+            drain = null;
+            leaseRequests.unpark(worker, nowMs);
+        } else if (lastedMs >= waitMs) {
+            waitMs = Math.min(LONGEST_WAIT_MS, FACTOR * waitMs);
+            pausedUntilMs = nowMs + FACTOR * lastedMs;
+            drain = null;
+            resume(worker, nowMs);
         }
     }
 
     /** Gives back all kept records. */
     void release(long nowMs) {
+        if (drain != null) {
+            resume(drain.worker(), nowMs);
+            drain = null;
+        }
         for (Worker worker : List.copyOf(kept.keySet())) {
             giveBack(Objects.requireNonNull(kept.get(worker)).locked());
             resume(worker, nowMs);

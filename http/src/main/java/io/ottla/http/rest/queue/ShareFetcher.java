@@ -113,9 +113,7 @@ final class ShareFetcher {
                 long waitMs = flowing || sessions.size() > 1
                         ? 0
                         : Math.min(MAX_WAIT_MS, chosen.get(0).deadlineMs() - nowMs);
-                boolean busy = !lastDeliveries.mayWait(nowMs)
-                        && !leaseRequests.hasIdle()
-                        && chosen.stream().allMatch(request -> request.worker.leases > 0);
+                boolean busy = passesLastDeliveries(chosen, nowMs);
                 served.addAll(chosen);
                 session.fetch(
                         Objects.requireNonNull(leaders.get(session.leader)),
@@ -125,6 +123,17 @@ final class ShareFetcher {
                         () -> answered(session, chosen));
             }
         }
+    }
+
+    /** A poll that ends soon gives no other records their turn, because it would take the queue for empty. */
+    private boolean passesLastDeliveries(List<LeaseRequest> chosen, long nowMs) {
+        boolean allBusy = !lastDeliveries.mayWait(nowMs)
+                && !leaseRequests.hasIdle()
+                && chosen.stream().allMatch(request -> request.worker.leases > 0);
+        long soonMs = nowMs + 3 * LastDeliveries.OTHERS_TURN_MS;
+        return allBusy
+                || (chosen.stream().allMatch(request -> request.deadlineMs() > soonMs)
+                        && lastDeliveries.isOthersTurn(nowMs));
     }
 
     /**

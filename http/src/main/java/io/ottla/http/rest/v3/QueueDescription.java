@@ -13,6 +13,7 @@ import io.ottla.web.endpoint.HttpError;
 import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Tells how many jobs of a queue wait, are held or delayed, and have been dropped. */
 record QueueDescription(ClusterAccess cluster, CallPool pool) {
@@ -33,11 +34,9 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
         String topic = call.parameter("topic_name");
         call.rights().require(AclOperation.DESCRIBE, AclResource.group(group));
         call.rights().require(AclOperation.DESCRIBE, AclResource.topic(topic));
-        List<QueueCounts.Partition> partitions =
-                QueueCounts.read(cluster.kafka().settings().clients().as(call.caller()), "ottla-rest-queue", group)
-                        .stream()
-                        .filter(one -> one.topic().equals(topic))
-                        .toList();
+        List<QueueCounts.Partition> partitions = read(call, group).stream()
+                .filter(one -> one.topic().equals(topic))
+                .toList();
         if (partitions.isEmpty()) {
             throw HttpError.coded(
                     NOT_FOUND, "No worker of the share group " + group + " has asked for the topic " + topic);
@@ -68,6 +67,14 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
             put(row, Objects.requireNonNullElse(one.counts(), QueueCounts.sum(List.of())));
         }
         return Json.response(200, queue);
+    }
+
+    private List<QueueCounts.Partition> read(Call call, String group) {
+        try {
+            return QueueCounts.read(cluster.kafka().settings().clients().as(call.caller()), "ottla-rest-queue", group);
+        } catch (RetriableException passing) {
+            throw HttpError.coded(UNKNOWN, "The queue cannot be described now: " + passing.getMessage());
+        }
     }
 
     private static void put(ObjectNode target, QueueCounts counts) {

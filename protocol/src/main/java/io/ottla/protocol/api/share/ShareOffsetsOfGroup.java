@@ -137,6 +137,9 @@ final class ShareOffsetsOfGroup {
     /** From level 4 the leader counts, because it knows what retention has removed. */
     private CompletableFuture<?> addFigures(Wanted one) {
         boolean isAdded = added.contains(one.id().topicId(), one.id().partition());
+        if (isAdded) {
+            one.answer().setStartOffset(Math.max(0, one.answer().startOffset()));
+        }
         return broker.shares()
                 .figures(one.id(), isAdded)
                 .toCompletableFuture()
