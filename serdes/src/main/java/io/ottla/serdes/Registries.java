@@ -6,6 +6,7 @@ import io.ottla.serdes.registry.InMemoryRegistry;
 import io.ottla.serdes.registry.RegistryClient;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.serdes.registry.Retries;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,11 @@ public final class Registries {
                 uris.stream().map(Registries::withoutUser).toList(),
                 credentials(settings, uris.get(0)),
                 Duration.ofMillis(settings.getInt(SerdeSettings.CONNECT_TIMEOUT_MS)),
-                Duration.ofMillis(settings.getInt(SerdeSettings.READ_TIMEOUT_MS))));
+                Duration.ofMillis(settings.getInt(SerdeSettings.READ_TIMEOUT_MS)),
+                new Retries(
+                        settings.getInt(SerdeSettings.MAX_RETRIES),
+                        settings.getInt(SerdeSettings.RETRIES_WAIT_MS),
+                        settings.getInt(SerdeSettings.RETRIES_MAX_WAIT_MS))));
     }
 
     private static URI uri(String address) {

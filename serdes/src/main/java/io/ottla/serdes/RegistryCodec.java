@@ -1,8 +1,11 @@
 package io.ottla.serdes;
 
 import io.ottla.schemas.SchemaLanguage;
+import io.ottla.serdes.registry.RegistryException;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** The life cycle that all serializers and deserializers share. Thread-safe once configured. */
@@ -29,5 +32,12 @@ public abstract class RegistryCodec {
     /** The state that {@link #configure} has built. */
     protected final SerdeContext context() {
         return Objects.requireNonNull(context, "not configured");
+    }
+
+    /** An outage is retriable and no {@code SerializationException}, so that handlers do not take it for a bad record. */
+    static KafkaException forCaller(KafkaException failure) {
+        return failure instanceof RegistryException refusal && refusal.isOutage()
+                ? new TimeoutException(refusal.getMessage(), refusal)
+                : failure;
     }
 }

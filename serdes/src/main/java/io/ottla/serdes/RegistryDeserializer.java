@@ -9,7 +9,7 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
-/** The base of the deserializers. Null stays null, and every failure is a {@link SerializationException}. */
+/** The base of the deserializers. Null stays null, and every failure but the registry's outage is a {@link SerializationException}. */
 public abstract class RegistryDeserializer<T> extends RegistryCodec implements Deserializer<T> {
     /** A deserializer for schemas of this language. */
     protected RegistryDeserializer(SchemaLanguage language) {
@@ -29,11 +29,11 @@ public abstract class RegistryDeserializer<T> extends RegistryCodec implements D
         }
         WireFormat.Framed framed =
                 WireFormat.read(topic, headers, context().settings().isKey(), bytes);
-        context().requireReadable(topic, framed.schema());
         try {
+            context().requireReadable(topic, framed.schema());
             return (T) read(topic, framed);
         } catch (KafkaException e) {
-            throw e;
+            throw forCaller(e);
         } catch (MalformedRecord e) {
             throw WireFormat.malformed(topic, e);
         } catch (IOException | RuntimeException e) {

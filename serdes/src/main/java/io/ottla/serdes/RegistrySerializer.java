@@ -8,7 +8,7 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
-/** The base of the serializers. Null stays null, and every failure is a {@link SerializationException}. */
+/** The base of the serializers. Null stays null, and every failure but the registry's outage is a {@link SerializationException}. */
 public abstract class RegistrySerializer<T> extends RegistryCodec implements Serializer<T> {
     /** A serializer for schemas of this language. */
     protected RegistrySerializer(SchemaLanguage language) {
@@ -28,7 +28,7 @@ public abstract class RegistrySerializer<T> extends RegistryCodec implements Ser
         try {
             return write(topic, headers, value);
         } catch (KafkaException e) {
-            throw e;
+            throw forCaller(e);
         } catch (IOException | RuntimeException e) {
             throw new SerializationException(
                     "cannot write a " + value.getClass().getName() + " to topic " + topic + ": " + e.getMessage(), e);

@@ -67,6 +67,15 @@ public final class SerdeSettings extends AbstractConfig {
     /** How long an answer of the registry may take, in milliseconds. */
     public static final String READ_TIMEOUT_MS = "http.read.timeout.ms";
 
+    /** How often a request is repeated during an outage of the registry. */
+    public static final String MAX_RETRIES = "max.retries";
+
+    /** The longest wait before the first repeat, in milliseconds. It doubles with each further one. */
+    public static final String RETRIES_WAIT_MS = "retries.wait.ms";
+
+    /** The limit of that wait, in milliseconds. */
+    public static final String RETRIES_MAX_WAIT_MS = "retries.max.wait.ms";
+
     /** Whether Avro records are read into the classes generated for them. */
     public static final String AVRO_SPECIFIC = "specific.avro.reader";
 
@@ -191,6 +200,9 @@ public final class SerdeSettings extends AbstractConfig {
                     DEFAULT_TIMEOUT_MS,
                     Importance.LOW,
                     "Time to connect to the registry.")
+            .define(MAX_RETRIES, ConfigDef.Type.INT, 3, Importance.LOW, "Repeats of a request in an outage.")
+            .define(RETRIES_WAIT_MS, ConfigDef.Type.INT, 1_000, Importance.LOW, "Longest wait before the first repeat.")
+            .define(RETRIES_MAX_WAIT_MS, ConfigDef.Type.INT, 20_000, Importance.LOW, "Longest wait before any repeat.")
             .define(
                     READ_TIMEOUT_MS,
                     ConfigDef.Type.INT,

@@ -14,25 +14,41 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * JSON requests to a schema registry, for serializers and the command line. An unreachable address fails over to the next
- * one; any response is final. Every request may throw {@link RegistryException}. Thread-safe.
+ * JSON requests to a schema registry, for serializers and the command line. An address that is unreachable or reports an
+ * outage fails over to the next one. Every request may throw {@link RegistryException}. Thread-safe.
  */
 public final class RegistryConnection {
     private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final Set<Integer> OUTAGES = Set.of(408, 429, 500, 502, 503, 504);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final List<URI> addresses;
     private final Optional<String> authorization;
     private final HttpClient http;
     private final Duration answerWithin;
+    private final Retries retries;
     private final AtomicInteger preferred = new AtomicInteger();
 
     /** A connection to one or more addresses of the same registry. */
     public RegistryConnection(
             List<URI> addresses, RegistryCredentials credentials, Duration connectWithin, Duration answerWithin) {
+        this(addresses, credentials, connectWithin, answerWithin, Retries.NONE);
+    }
+
+    /** The same, but it asks all addresses again when none has worked. */
+    public RegistryConnection(
+            List<URI> addresses,
+            RegistryCredentials credentials,
+            Duration connectWithin,
+            Duration answerWithin,
+            Retries retries) {
+        this.retries = retries;
         if (addresses.isEmpty()) {
             throw new IllegalArgumentException("a registry needs an address");
         }
@@ -92,23 +108,61 @@ public final class RegistryConnection {
     private JsonNode ask(String path, HttpRequest.Builder request) {
         request.header("Accept", CONTENT_TYPE).timeout(answerWithin);
         authorization.ifPresent(value -> request.header("Authorization", value));
+        try {
+            for (int repeat = 0; ; repeat++) {
+                try {
+                    return askEach(path, request);
+                } catch (RegistryException e) {
+                    if (!e.isOutage() || repeat >= retries.most()) {
+                        throw e;
+                    }
+                }
+                TimeUnit.MILLISECONDS.sleep(
+                        retries.waitMs(repeat, ThreadLocalRandom.current().nextDouble()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RegistryException("interrupted while asking the schema registry", e);
+        }
+    }
+
+    /** Of the failures, an answer says more than an address that is down. */
+    private JsonNode askEach(String path, HttpRequest.Builder request) throws InterruptedException {
         int first = preferred.get();
         IOException unreachable = new IOException("no address");
+        RegistryException reported = null;
         for (int i = 0; i < addresses.size(); i++) {
             int index = (first + i) % addresses.size();
             try {
                 HttpResponse<String> answer =
                         http.send(request.uri(at(index, path)).build(), HttpResponse.BodyHandlers.ofString());
-                preferred.set(index);
-                return read(answer);
+                if (!OUTAGES.contains(answer.statusCode())) {
+                    preferred.set(index);
+                    return read(answer);
+                }
+                reported = outage(answer);
             } catch (IOException e) {
                 unreachable = e;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new RegistryException("interrupted while asking the schema registry", e);
             }
         }
-        throw new RegistryException("cannot reach the schema registry at " + addresses, unreachable);
+        throw (reported == null
+                        ? new RegistryException("cannot reach the schema registry at " + addresses, unreachable)
+                        : reported)
+                .asOutage();
+    }
+
+    /** A proxy answers without JSON. */
+    private static RegistryException outage(HttpResponse<String> answer) {
+        try {
+            return refusal(JSON.readTree(answer.body()), answer.statusCode());
+        } catch (JacksonException e) {
+            return new RegistryException(answer.statusCode(), answer.uri() + " cannot serve the request now");
+        }
+    }
+
+    private static RegistryException refusal(JsonNode body, int status) {
+        return new RegistryException(
+                body.path("error_code").asInt(status), body.path("message").asText("status " + status));
     }
 
     private URI at(int index, String path) {
@@ -125,9 +179,7 @@ public final class RegistryConnection {
                     answer.uri() + " answered " + answer.statusCode() + " and no JSON: not a schema registry?", e);
         }
         if (answer.statusCode() / 100 != 2) {
-            throw new RegistryException(
-                    body.path("error_code").asInt(answer.statusCode()),
-                    body.path("message").asText("status " + answer.statusCode()));
+            throw refusal(body, answer.statusCode());
         }
         return body;
     }

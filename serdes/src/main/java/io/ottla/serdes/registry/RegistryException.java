@@ -2,7 +2,7 @@ package io.ottla.serdes.registry;
 
 import org.apache.kafka.common.errors.SerializationException;
 
-/** The registry refused a request or could not be reached; a serializer passes it on to the application. */
+/** The registry refused a request or could not be reached; a serializer passes a refusal on to the application. */
 public final class RegistryException extends SerializationException {
     private static final long serialVersionUID = 1;
 
@@ -10,6 +10,7 @@ public final class RegistryException extends SerializationException {
     public static final int UNREACHABLE = -1;
 
     private final int errorCode;
+    private boolean outage;
 
     /** A refusal. */
     public RegistryException(int errorCode, String message) {
@@ -26,5 +27,15 @@ public final class RegistryException extends SerializationException {
     /** The registry's error code such as 40403 (schema not found), or {@link #UNREACHABLE}. */
     public int errorCode() {
         return errorCode;
+    }
+
+    /** Whether the registry was down or overloaded, so that the same request may succeed later. */
+    public boolean isOutage() {
+        return outage;
+    }
+
+    RegistryException asOutage() {
+        outage = true;
+        return this;
     }
 }

@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HttpRegistryTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -114,6 +117,38 @@ class HttpRegistryTest {
                 .hasMessageContaining("cannot reach the schema registry at [http://127.0.0.1:" + closed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"503, '{\"error_code\":50301,\"message\":\"starting\"}'", "502, <html>", "429, ''"})
+    void anOutageIsRepeatedAtEveryAddressAndIsNoBadRecord(int code, String body) {
+        status = code;
+        answer = body;
+        try (JsonSchemaDeserializer<Object> reader = new JsonSchemaDeserializer<>()) {
+            reader.configure(
+                    Map.of("schema.registry.url", url("") + "/a," + url("") + "/b", "retries.wait.ms", "1"), false);
+
+            assertThatThrownBy(() -> reader.deserialize("t", new byte[] {0, 0, 0, 0, 9, '{', '}'}))
+                    .isInstanceOf(RetriableException.class);
+        }
+        assertThat(requests)
+                .hasSize(8)
+                .filteredOn(request -> request.startsWith("GET /b/"))
+                .hasSize(4);
+    }
+
+    @Test
+    void passesOverAnAddressThatWaitsForItsCluster() {
+        answer = "{\"schema\":\"\\\"string\\\"\"}";
+        server.createContext("/waiting", exchange -> {
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+
+        RegistryClient client =
+                client(Map.of("schema.registry.url", url("") + "/waiting," + url(""), "max.retries", "0"));
+
+        assertThat(client.byId("s", 1).text()).isEqualTo("\"string\"");
+    }
+
     @Test
     void provesWhoItIs() {
         answer = "{\"schema\":\"\\\"string\\\"\"}";
@@ -153,7 +188,7 @@ class HttpRegistryTest {
     }
 
     private RegistryClient client(Map<String, String> more) {
-        Map<String, String> settings = new HashMap<>(Map.of("schema.registry.url", url("")));
+        Map<String, String> settings = new HashMap<>(Map.of("schema.registry.url", url(""), "retries.wait.ms", "1"));
         settings.putAll(more);
         return Registries.of(new SerdeSettings(settings, false));
     }
