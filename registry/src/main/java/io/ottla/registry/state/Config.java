@@ -96,6 +96,13 @@ public record Config(Map<String, JsonNode> fields) {
         return new Config(merged);
     }
 
+    /** Only the fields that say how schemas are checked: without the level, aliases, metadata and rules. */
+    Config switches() {
+        Map<String, JsonNode> switches = new LinkedHashMap<>(fields);
+        switches.keySet().removeIf(field -> !field.matches("normalize|validate.*|compatibility(Policy|Group)"));
+        return new Config(switches);
+    }
+
     boolean validatesNewSchemas() {
         return !fields.containsKey("validateNewSchemas") || flag("validateNewSchemas");
     }

@@ -142,7 +142,7 @@ public final class RegistryImage {
         return Optional.ofNullable(configs.get(scope));
     }
 
-    /** The effective configuration. The first of the subject's, its context's and that of all contexts applies as a whole. */
+    /** The effective configuration. The first of the subject's, its context's and that of all contexts applies. A subject's own takes its missing switches from {@code /config}, as in Confluent's registry. */
     public Config config(SubjectName subject) {
         if (level1) {
             return Stream.of(subject.ofContext(), SubjectName.GLOBAL)
@@ -151,6 +151,8 @@ public final class RegistryImage {
                     .withDefaultLevel();
         }
         return ownConfig(subject)
+                .map(own -> own.inheriting(
+                        ownConfig(SubjectName.GLOBAL).orElse(Config.none()).switches()))
                 .or(() -> ownConfig(subject.ofContext()))
                 .or(() -> ownConfig(SubjectName.ALL_CONTEXTS))
                 .map(Config::withDefaultLevel)

@@ -28,7 +28,22 @@ class ConfigEffectsTest {
     }
 
     @Test
-    void firstConfigurationAppliesAsAWholeAndAlwaysHasALevel() {
+    void aSubjectWithItsOwnLevelKeepsTheGlobalSwitches() {
+        model.configure(
+                "",
+                "{'normalize':true,'compatibilityPolicy':'LENIENT','validateFields':true,'defaultMetadata':{'properties':{'a':'b'}}}");
+        model.configure("s", "{'compatibility':'FULL','validateFields':false}");
+
+        Config config = model.image.config(SubjectName.of("s"));
+
+        assertThat(config.fields())
+                .containsOnlyKeys("normalize", "compatibilityPolicy", "validateFields", Config.LEVEL);
+        assertThat(List.of(config.flag("normalize"), config.isLenient(), config.flag("validateFields")))
+                .containsExactly(true, true, false);
+    }
+
+    @Test
+    void aSubjectWithItsOwnConfigurationInheritsNoLevel() {
         model.level("", CompatibilityLevel.FULL);
         model.configure("s", "{'normalize':true}");
 
