@@ -1,5 +1,6 @@
 package io.ottla.actors.metadata;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param closingEpoch the first leader epoch of the failover, -1 before it
  * @param end where mirroring ended (safety rule L10)
  * @param frozen who has made the partition read-only, and where it ends
+ * @param firstCopy whether it has yet to catch up with its source; never set below level 4
  */
 public record MirroredPartition(
         long syncedAtMs,
@@ -22,13 +24,14 @@ public record MirroredPartition(
         Optional<Cut> cut,
         int closingEpoch,
         Optional<End> end,
-        Frozen frozen) {
+        Frozen frozen,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean firstCopy) {
     /** How far the partition's epoch is raised above the source's (safety rule L4). */
     public static final int EPOCH_LEAD = 10;
 
     /** A partition that has not reached its source yet. */
     public static final MirroredPartition NEW =
-            new MirroredPartition(0, 0, Optional.empty(), Optional.empty(), -1, Optional.empty(), Frozen.NO);
+            new MirroredPartition(0, 0, Optional.empty(), Optional.empty(), -1, Optional.empty(), Frozen.NO, false);
 
     /**
      * Why a partition copies nothing.
@@ -87,36 +90,44 @@ public record MirroredPartition(
     /** This partition with another freeze. */
     public MirroredPartition withFrozen(List<String> owners, Optional<End> reached) {
         return new MirroredPartition(
-                syncedAtMs, lostRecords, trouble, cut, closingEpoch, end, new Frozen(owners, reached));
+                syncedAtMs, lostRecords, trouble, cut, closingEpoch, end, new Frozen(owners, reached), firstCopy);
     }
 
     /** This partition, complete as of another time. */
     public MirroredPartition withSyncedAt(long wallMs) {
-        return new MirroredPartition(wallMs, lostRecords, trouble, cut, closingEpoch, end, frozen);
+        return new MirroredPartition(wallMs, lostRecords, trouble, cut, closingEpoch, end, frozen, firstCopy);
     }
 
     /** This partition with another trouble, or none. */
     public MirroredPartition withTrouble(Optional<Trouble> changed) {
-        return new MirroredPartition(syncedAtMs, lostRecords, changed, cut, closingEpoch, end, frozen);
+        return new MirroredPartition(syncedAtMs, lostRecords, changed, cut, closingEpoch, end, frozen, firstCopy);
     }
 
     /** This partition with a pending cut. The loss is counted before the log changes (safety rule L3). */
     public MirroredPartition withCut(Cut due) {
         long synced = due.kind() == Cut.Kind.REBUILD || due.kind() == Cut.Kind.SKIP ? 0 : syncedAtMs;
         return new MirroredPartition(
-                synced, lostRecords + due.lostRecords(), Optional.empty(), Optional.of(due), closingEpoch, end, frozen);
+                synced,
+                lostRecords + due.lostRecords(),
+                Optional.empty(),
+                Optional.of(due),
+                closingEpoch,
+                end,
+                frozen,
+                firstCopy);
     }
 
     /** This partition after its cut. */
     public MirroredPartition withoutCut() {
         return new MirroredPartition(
-                syncedAtMs, lostRecords, Optional.empty(), Optional.empty(), closingEpoch, end, frozen);
+                syncedAtMs, lostRecords, Optional.empty(), Optional.empty(), closingEpoch, end, frozen, firstCopy);
     }
 
     /** This partition in a failover that begins with this epoch. */
     public MirroredPartition closingIn(int epoch) {
         Optional<Trouble> diverged = trouble.filter(found -> found.kind() == Trouble.Kind.DIVERGED);
-        return new MirroredPartition(syncedAtMs, lostRecords, diverged, cut, epoch, Optional.empty(), frozen);
+        return new MirroredPartition(
+                syncedAtMs, lostRecords, diverged, cut, epoch, Optional.empty(), frozen, firstCopy);
     }
 
     /** This partition with its final offset. */
@@ -128,6 +139,12 @@ public record MirroredPartition(
                 Optional.empty(),
                 closingEpoch,
                 Optional.of(reached),
-                frozen);
+                frozen,
+                firstCopy);
+    }
+
+    /** This partition before or after its first catch-up. */
+    public MirroredPartition withFirstCopy(boolean lasts) {
+        return new MirroredPartition(syncedAtMs, lostRecords, trouble, cut, closingEpoch, end, frozen, lasts);
     }
 }

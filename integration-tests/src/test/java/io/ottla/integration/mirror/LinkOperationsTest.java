@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.integration.SmallClusters;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -68,6 +70,61 @@ class LinkOperationsTest {
         assertThat(WEST.act("held", "failover")).contains("offsets were copied although");
         assertThat(WEST.committed("held")).containsEntry(new TopicPartition("held", 0), 1L);
         assertThat(WEST.committed("rewound")).containsValue(0L);
+    }
+
+    @Test
+    void aLinkBeginsAtATimeOrAtTheEndAndCopiesCompactedAndLaterTopicsWhole() {
+        List.of("timed", "ended", "ended-table").forEach(EAST::create);
+        EAST.configure("ended-table", "cleanup.policy", "compact");
+        long hourAgoMs = System.currentTimeMillis() - 3_600_000;
+        try (var producer = EAST.clients.producer("test", Map.of("linger.ms", 60_000))) {
+            for (int second = 0; second < 3; second++) {
+                if (second == 1) {
+                    producer.flush();
+                }
+                byte[] text = {(byte) ('a' + second)};
+                for (String topic : List.of("timed", "ended", "ended-table")) {
+                    producer.send(new ProducerRecord<>(topic, 0, hourAgoMs + second * 1_000L, text, text));
+                }
+            }
+            producer.flush();
+        }
+        String start = "mirror.start.offset.spec";
+        assertThat(WEST.tryLink("timed", EAST, "", Map.of(start, "yesterday")).body())
+                .contains("use earliest, latest, or a time");
+
+        json(WEST.tryLink(
+                "timed",
+                EAST,
+                "",
+                Map.of(start, Instant.ofEpochMilli(hourAgoMs + 1_500).toString())));
+        json(WEST.tryLink("ended", EAST, "", Map.of(start, "latest")));
+        EAST.write("ended", "d");
+        EAST.create("ended-later", "x", "y");
+
+        // A mirror copies whole batches, and the time lies in the second one.
+        WEST.awaitRecords("timed", "1:b", "2:c");
+        WEST.awaitRecords("ended", "3:d");
+        WEST.awaitRecords("ended-table", "0:a", "1:b", "2:c");
+        WEST.awaitRecords("ended-later", "0:x", "1:y");
+        WEST.awaitStatus("timed", "/mirror_lags/0/lost_records", "0");
+    }
+
+    @Test
+    void aFirstCopySkipsWhatTheSourceDeletesAndSaysSo() {
+        EAST.create(
+                "first",
+                IntStream.range(0, 50).mapToObj(number -> "x".repeat(100_000)).toArray(String[]::new));
+        json(WEST.tryLink("first", EAST, "", Map.of("ottla.mirror.max.bytes.per.second", "100000")));
+        soon(() -> assertThat(WEST.latest("first").offset()).isPositive());
+
+        result(EAST.admin
+                .deleteRecords(Map.of(new TopicPartition("first", 0), RecordsToDelete.beforeOffset(50)))
+                .all());
+        EAST.write("first", "new");
+
+        WEST.awaitRecords("first", "50:new");
+        WEST.awaitStatus("first", "/reason", "offsets were given up");
     }
 
     @Test

@@ -201,20 +201,16 @@ class LinkTest {
                 .createPartitions(Map.of("fresh", NewPartitions.increaseTo(2)))
                 .all());
         result(EAST.admin
-                .alterShareGroupOffsets("fresh", Map.of(new TopicPartition("fresh", 0), 1L))
+                .alterShareGroupOffsets("fresh", Map.of(new TopicPartition("fresh", 1), 0L))
                 .all());
-        soon(() -> assertThat(
-                        WEST.send("GET", "/kafka/v3/clusters/-/links/fresh", "").body())
-                .contains("no start offset of fresh in fresh-1"));
+        awaitStartOffset(WEST, new TopicPartition("fresh", 0), 1);
+        WEST.awaitLink("fresh", "/warnings/share groups", "no start offset of fresh in fresh-0");
 
-        var earliest =
-                new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
-        result(EAST.admin
-                .incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, "fresh"), List.of(earliest)))
-                .all());
+        EAST.write("fresh", "waits");
+        WEST.awaitRecords("fresh", "0:a", "1:waits");
+        WEST.awaitRounds("fresh", EAST);
 
-        awaitStartOffset(WEST, new TopicPartition("fresh", 1), 0);
+        awaitStartOffset(WEST, new TopicPartition("fresh", 0), 1);
     }
 
     private static void awaitStartOffset(Side side, TopicPartition partition, long offset) {
@@ -280,6 +276,10 @@ class LinkTest {
         WEST.awaitStatus("again", "/stalled/reason", "recreated");
         WEST.awaitRecords("again-other", "0:o");
         WEST.awaitRecords("again", "0:a");
+
+        EAST.commit("again-other", 1);
+        WEST.awaitCommitted("again-other", 1);
+        WEST.awaitLink("again", "/warnings/group offsets", "again-0 cannot catch up");
     }
 
     @Test

@@ -22,6 +22,9 @@ import org.apache.kafka.common.TopicPartition;
 final class Backlog {
     private static final long UNKNOWN = -1;
 
+    /** No answer that is older shows a lag of 0. */
+    private static final long LEAST_FRESH_MS = 5_000;
+
     /** Tasks ask for the source's ends every two seconds. An older answer than this says nothing about the lag. */
     private final long freshMs;
 
@@ -76,7 +79,7 @@ final class Backlog {
 
     Backlog(long limitMs) {
         this.limitMs = limitMs;
-        freshMs = Math.max(5_000, Math.min(10_000, limitMs));
+        freshMs = Math.max(LEAST_FRESH_MS, Math.min(10_000, limitMs));
     }
 
     /** Adds a task. Until it works, it is unknown whether it has work. */
@@ -182,7 +185,9 @@ final class Backlog {
     /** Empty if the source has not answered lately, or if it is unknown where copying stands. */
     synchronized Optional<Lag> lag(TopicPartition partition, long nowMs) {
         Partition state = partitions.get(partition);
-        if (state == null || state.lag() == UNKNOWN || nowMs - state.seenMs > freshMs) {
+        if (state == null
+                || state.lag() == UNKNOWN
+                || nowMs - state.seenMs > (state.lag() == 0 ? LEAST_FRESH_MS : freshMs)) {
             return Optional.empty();
         }
         long ageMs = state.lag() == 0 ? 0 : Math.max(0, nowMs - state.timestampMs);

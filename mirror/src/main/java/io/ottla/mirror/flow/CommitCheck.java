@@ -12,9 +12,12 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.WakeupException;
 
 /**
  * Reads single records of copies as their consumers do. A commit marker that the target has lost leaves no trace in the offsets
@@ -26,6 +29,8 @@ final class CommitCheck implements AutoCloseable {
     private final Cluster target;
     private final Duration timeout;
     private final Map<IsolationLevel, Consumer<byte[], byte[]>> consumers = new HashMap<>();
+
+    private final Map<TopicPartition, KafkaException> unreadable = new HashMap<>();
 
     CommitCheck(Cluster target, Duration timeout) {
         this.target = target;
@@ -52,8 +57,16 @@ final class CommitCheck implements AutoCloseable {
 
     /** Whether committed readers find no record at an offset that has not expired. */
     boolean isHidden(TopicPartition partition, long offset) {
-        return !missing(IsolationLevel.READ_COMMITTED, stable(Map.of(partition, offset)))
-                .isEmpty();
+        Map<TopicPartition, Long> missing = missing(IsolationLevel.READ_COMMITTED, stable(Map.of(partition, offset)));
+        requireRead(partition);
+        return !missing.isEmpty();
+    }
+
+    /** Throws if a record of this partition could not be read. That concerns no other partition. */
+    void requireRead(TopicPartition partition) {
+        if (unreadable.containsKey(partition)) {
+            throw unreadable.get(partition);
+        }
     }
 
     /** The offsets between the start of their log and its last stable offset. */
@@ -83,8 +96,10 @@ final class CommitCheck implements AutoCloseable {
         long readAt = System.nanoTime();
         while (!unread.isEmpty()) {
             if (System.nanoTime() - readAt > timeout.toNanos()) {
-                throw new TimeoutException("cannot read the last record of "
-                        + unread.keySet().iterator().next());
+                unread.keySet()
+                        .forEach(partition -> unreadable.put(
+                                partition, new TimeoutException("cannot read the last record of " + partition)));
+                break;
             }
             try {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(Duration.ofMillis(50));
@@ -98,12 +113,31 @@ final class CommitCheck implements AutoCloseable {
                 });
             } catch (TopicAuthorizationException e) {
                 unread.keySet().removeIf(partition -> e.unauthorizedTopics().contains(partition.topic()));
+            } catch (InterruptException | WakeupException stopping) {
+                throw stopping;
+            } catch (KafkaException e) {
+                missing.putAll(missingOneByOne(isolation, unread, e));
+                break;
             }
             if (unread.size() < consumer.assignment().size()) {
                 consumer.assign(unread.keySet());
                 readAt = System.nanoTime();
             }
         }
+        return missing;
+    }
+
+    /** The consumer's exception does not say which partition it is about. */
+    private Map<TopicPartition, Long> missingOneByOne(
+            IsolationLevel isolation, Map<TopicPartition, Long> offsets, KafkaException failure) {
+        Map<TopicPartition, Long> missing = new HashMap<>();
+        offsets.forEach((partition, offset) -> {
+            if (offsets.size() == 1) {
+                unreadable.put(partition, new KafkaException("cannot read the last record of " + partition, failure));
+            } else {
+                missing.putAll(missing(isolation, Map.of(partition, offset)));
+            }
+        });
         return missing;
     }
 

@@ -84,6 +84,7 @@ final class CopyTails implements AutoCloseable {
         if (failures.containsKey(partition)) {
             throw failures.get(partition);
         }
+        commits.requireRead(flow.rules().remote(partition));
         return result(requireNonNull(ends.get(flow.rules().remote(partition))));
     }
 

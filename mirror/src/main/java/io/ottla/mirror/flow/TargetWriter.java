@@ -1,5 +1,8 @@
 package io.ottla.mirror.flow;
 
+import static io.ottla.clients.KafkaResults.result;
+import static java.util.Objects.requireNonNull;
+
 import io.ottla.mirror.flow.offsets.LostTail;
 import io.ottla.mirror.flow.offsets.OffsetHistory;
 import io.ottla.mirror.flow.offsets.OffsetSync;
@@ -16,7 +19,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -24,12 +29,15 @@ import org.apache.kafka.common.TopicPartition;
 /** Writes records and their progress in one transaction, and then their offset syncs. */
 final class TargetWriter {
     private static final int RECORD_FRAME_BYTES = 128;
+    private static final long MARKER_WAIT_MS = 2_000;
+    private static final Duration MARKER_POLL = Duration.ofMillis(10);
     private static final Duration SOURCE_WAIT = Duration.ofMillis(200);
 
     private final CopyPlan plan;
     private final Flow flow;
     private final Admin sourceAdmin;
     private final Admin targetAdmin;
+    private final Cluster target;
     private final Conversion conversion;
     private final ProducerDefaults defaults;
     private final TargetProducer producer;
@@ -49,6 +57,7 @@ final class TargetWriter {
         FlowSettings settings = flow.settings();
         sourceAdmin = source.admin();
         targetAdmin = target.admin();
+        this.target = target;
         defaults = ProducerDefaults.of(plan, targetAdmin);
         producer = new TargetProducer(plan, target, defaults.settings());
         budget = new TransactionBudget(ProducerDefaults.transactionTimeoutMs(settings));
@@ -192,6 +201,7 @@ final class TargetWriter {
         } catch (RecordSender.Refusal refusal) {
             producer.client.flush();
             checkTails(transaction.keySet());
+            awaitMarkers(transaction.keySet());
             throw refusal;
         }
         checkTails(transaction.keySet());
@@ -218,6 +228,23 @@ final class TargetWriter {
     private void checkTails(Set<TopicPartition> partitions) {
         if (partitions.stream().anyMatch(flow.lostTails()::containsKey)) {
             throw new CopyPlan.Outdated();
+        }
+    }
+
+    /** An abort marker must not take the place of a commit marker that the target has lost. The next stream would not see that loss. */
+    private void awaitMarkers(Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> due = new HashMap<>();
+        partitions.forEach(partition -> due.put(
+                flow.rules().remote(partition),
+                copyEnds.getOrDefault(partition, CopyEnd.UNKNOWN).next()));
+        long deadlineMs = nowMs() + MARKER_WAIT_MS;
+        while (producer.transactional && !due.isEmpty()) {
+            if (nowMs() > deadlineMs) {
+                throw new CopyPlan.Outdated();
+            }
+            var ends = target.offsets(due.keySet(), OffsetSpec.latest());
+            due.entrySet().removeIf(copy -> result(requireNonNull(ends.get(copy.getKey()))) >= copy.getValue());
+            LockSupport.parkNanos(due.isEmpty() ? 0 : MARKER_POLL.toNanos());
         }
     }
 

@@ -9,6 +9,7 @@ import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.TopicSettings;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
@@ -88,8 +90,32 @@ public final class TopicSync {
         Map<String, Map<String, String>> plan = new TreeMap<>();
         succeeded(source.describe("", originals.keySet()))
                 .forEach((topic, config) -> plan.put(topic, arguments(requireNonNull(originals.get(topic)), config)));
-
+        settings.start().ifPresent(time -> addStartOffsets(plan, originals, time));
         return plan;
+    }
+
+    /** A compacted topic is copied whole, because its old records are current values. */
+    private void addStartOffsets(
+            Map<String, Map<String, String>> plan, Map<String, TopicDescription> originals, Instant time) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        plan.forEach((topic, arguments) -> {
+            if (!arguments.getOrDefault("config.cleanup.policy", "").contains("compact")) {
+                requireNonNull(originals.get(topic))
+                        .partitions()
+                        .forEach(info -> partitions.add(new TopicPartition(topic, info.partition())));
+            }
+        });
+        Answers<TopicPartition, Long> starts = source.offsetsAt(partitions, time.toEpochMilli());
+        starts.values().forEach((partition, offset) -> {
+            if (offset > 0) {
+                requireNonNull(plan.get(partition.topic()))
+                        .put(partition.partition() + ".start.offset", offset.toString());
+            }
+        });
+        starts.failures().forEach((partition, failure) -> {
+            plan.remove(partition.topic());
+            problems.put(partition.topic(), "cannot find where " + partition + " begins: " + Answers.reason(failure));
+        });
     }
 
     private Map<String, String> arguments(TopicDescription original, Config config) {

@@ -72,10 +72,13 @@ public final class SourceLinks implements SourceFeeds {
         }
 
         private SourceAnswer forMirror(MirrorImage mirror, SourceAnswer answer) {
-            return answer instanceof SourceAnswer.Batches batches
-                            && Links.keepsRetention(context.metadata().image(), mirror.link())
-                    ? batches.withoutLogStart()
-                    : answer;
+            if (!Links.keepsRetention(context.metadata().image(), mirror.link())) {
+                return answer;
+            }
+            if (answer instanceof SourceAnswer.OutOfRange range) {
+                return new SourceAnswer.OutOfRange(range.logStartOffset(), range.highWatermark(), true);
+            }
+            return answer instanceof SourceAnswer.Batches batches ? batches.withoutLogStart() : answer;
         }
 
         @Override

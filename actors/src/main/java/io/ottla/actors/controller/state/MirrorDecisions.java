@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.MorePartitions;
 import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides one operator command for one mirror. A leader's role changes only together with its epoch. */
 final class MirrorDecisions {
     private static final int DEFAULT_REPLICAS = 3;
+    private static final int FIRST_COPY_LEVEL = 4;
     private static final int MAX_OWNERS_CHARS = 500;
 
     private final MetadataImage image;
@@ -64,9 +66,25 @@ final class MirrorDecisions {
                 image,
                 new NewTopic(name, arguments.count("partitions"), copies, Map.of(), arguments.topicSettings()),
                 !chosen));
-        events.addAll(attach(topic(MetadataReplay.replay(image, events)))
-                .changeAll(State.MIRRORING, MirroredPartition.EPOCH_LEAD, UnaryOperator.identity()));
+        TopicImage topic = topic(MetadataReplay.replay(image, events));
+        MirrorDraft draft = attach(topic);
+        for (PartitionImage partition : topic.partitions()) {
+            String start = partition.partition() + ".start.offset";
+            MirroredPartition state = copying(MirroredPartition.NEW);
+            draft.change(
+                    partition,
+                    MirroredPartition.EPOCH_LEAD,
+                    arguments.find(start).isPresent()
+                            ? state.withCut(new Cut(Cut.Kind.SKIP, arguments.offset(start), 0))
+                            : state);
+        }
+        events.addAll(draft.events(State.MIRRORING));
         return events;
+    }
+
+    /** The partition begins with the source's oldest records, which expire next. */
+    private MirroredPartition copying(MirroredPartition state) {
+        return state.withFirstCopy(Feature.OTTLA_VERSION.level(image) >= FIRST_COPY_LEVEL);
     }
 
     private MirrorDraft attach(TopicImage topic) {
@@ -85,7 +103,7 @@ final class MirrorDecisions {
         TopicImage grown = topic(MetadataReplay.replay(image, events));
         MirrorDraft draft = new MirrorDraft(grown);
         for (PartitionImage added : grown.partitions().subList(present, total)) {
-            draft.change(added, MirroredPartition.EPOCH_LEAD, MirroredPartition.NEW);
+            draft.change(added, MirroredPartition.EPOCH_LEAD, copying(MirroredPartition.NEW));
         }
         events.addAll(draft.events(topic.mirrorState()));
         return events;
@@ -111,11 +129,17 @@ final class MirrorDecisions {
         return draft.events(State.MIRRORING);
     }
 
-    private static List<MetadataEvent> accept(TopicImage topic) {
+    private List<MetadataEvent> accept(TopicImage topic) {
         MirrorDraft draft = new MirrorDraft(topic);
         for (PartitionImage partition : topic.partitions()) {
             MirroredPartition state = draft.stateOf(partition);
-            state.trouble().flatMap(Trouble::remedy).ifPresent(cut -> draft.change(partition, 1, state.withCut(cut)));
+            state.trouble()
+                    .flatMap(Trouble::remedy)
+                    .ifPresent(cut -> draft.change(
+                            partition,
+                            1,
+                            (cut.kind() == Cut.Kind.SKIP || cut.kind() == Cut.Kind.REBUILD ? copying(state) : state)
+                                    .withCut(cut)));
         }
         return draft.events(topic.mirrorState());
     }

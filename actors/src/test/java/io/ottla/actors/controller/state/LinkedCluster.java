@@ -41,6 +41,14 @@ public final class LinkedCluster {
         return cluster;
     }
 
+    /** The same at level 4. */
+    public static LinkedCluster withFirstCopy() {
+        LinkedCluster cluster = new LinkedCluster();
+        cluster.image = Clusters.atLevel(cluster.image, 4);
+        cluster.command("create", "link=east", "partitions=1");
+        return cluster;
+    }
+
     /** A cluster whose topic is an ordinary one. */
     public static LinkedCluster withTopic() {
         LinkedCluster cluster = new LinkedCluster();

@@ -192,8 +192,27 @@ public record LinkAdmin(Admin admin) {
 
     /** High watermarks, or last stable offsets. */
     public Answers<TopicPartition, Long> ends(Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        return offsets(partitions, OffsetSpec.latest(), isolation);
+    }
+
+    /** The offsets of the first committed records at or after a time, or else the last stable offsets. */
+    public Answers<TopicPartition, Long> offsetsAt(Collection<TopicPartition> partitions, long timeMs) {
+        // The ends come first, so that a record that arrives between the two requests is not passed.
+        Answers<TopicPartition, Long> found = ends(partitions, IsolationLevel.READ_COMMITTED);
+        Answers<TopicPartition, Long> byTime =
+                offsets(partitions, OffsetSpec.forTimestamp(timeMs), IsolationLevel.READ_COMMITTED);
+        found.failures().putAll(byTime.failures());
+        found.values().keySet().retainAll(byTime.values().keySet());
+        byTime.values()
+                .forEach((partition, offset) -> found.values()
+                        .computeIfPresent(partition, (same, end) -> offset < 0 ? end : Math.min(end, offset)));
+        return found;
+    }
+
+    private Answers<TopicPartition, Long> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
-        partitions.forEach(partition -> request.put(partition, OffsetSpec.latest()));
+        partitions.forEach(partition -> request.put(partition, spec));
         var listed = admin.listOffsets(request, new ListOffsetsOptions(isolation));
         Map<TopicPartition, KafkaFuture<Long>> ends = new HashMap<>();
         partitions.forEach(partition ->

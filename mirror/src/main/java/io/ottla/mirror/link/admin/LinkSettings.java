@@ -2,6 +2,10 @@ package io.ottla.mirror.link.admin;
 
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,9 @@ public final class LinkSettings {
     public static final String SOURCE_ID = "source.cluster.id";
     public static final String ACL_SCOPE = "acl.scope";
     public static final String HOLD_BACK = "consumer.offset.hold.back";
+    public static final String START = "mirror.start.offset.spec";
+
+    private static final String EARLIEST = "earliest";
     private static final String UNSCOPED = "0.1.0";
     private static final String SCHEMAS = "_schemas";
     private static final String SUBJECT_ACL_PREFIX = "subject:";
@@ -55,6 +62,7 @@ public final class LinkSettings {
                     ConfigDef.ValidString.in(UNSCOPED, "mirrors", "prefixes", "all"),
                     ANY,
                     "")
+            .define(START, ConfigDef.Type.STRING, EARLIEST, ANY, "")
             .define(HOLD_BACK, ConfigDef.Type.BOOLEAN, true, ANY, "")
             .define("stall.ms", ConfigDef.Type.LONG, StallRule.DEFAULT_LIMIT_MS, ConfigDef.Range.atLeast(100), ANY, "")
             .define("ottla.mirror.keep", ConfigDef.Type.LIST, "", ANY, "")
@@ -69,6 +77,7 @@ public final class LinkSettings {
     private final Predicate<String> topics;
     private final Predicate<String> groups;
     private final Predicate<String> principals;
+    private final Optional<Instant> start;
 
     public LinkSettings(Map<String, String> given) {
 
@@ -84,6 +93,7 @@ public final class LinkSettings {
         groups = patterns(values, "groups")
                 .and(patterns(values, "groups.exclude").negate());
         principals = patterns(values, "acl.principals");
+        start = start(values.getString(START));
         if (values.getShort("replication.factor") != null && values.getShort("replication.factor") < 1) {
             throw new ConfigException("replication.factor must be at least 1");
         }
@@ -104,6 +114,34 @@ public final class LinkSettings {
                 throw new ConfigException("unknown link setting " + name + ": docs/mirror.md lists the allowed names");
             }
         }
+    }
+
+    /** Replaces {@code latest} by the time. A topic that appears later is then copied from its first record. */
+    public static Map<String, String> withStartFixed(Map<String, String> given, Instant now) {
+        Map<String, String> fixed = new HashMap<>(given);
+        fixed.computeIfPresent(
+                START,
+                (name, value) -> value.strip().equalsIgnoreCase("latest")
+                        ? now.truncatedTo(ChronoUnit.MILLIS).toString()
+                        : value);
+        return fixed;
+    }
+
+    private static Optional<Instant> start(String text) {
+        try {
+            return text.equalsIgnoreCase(EARLIEST)
+                    ? Optional.empty()
+                    : Optional.of(Instant.ofEpochMilli(
+                            Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli())));
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw new ConfigException(START + " is " + text
+                    + ": use earliest, latest, or a time with its zone such as 2026-03-01T09:00:00Z");
+        }
+    }
+
+    /** The time of the first records that a new mirror copies; empty for all records. */
+    public Optional<Instant> start() {
+        return start;
     }
 
     private static Predicate<String> patterns(AbstractConfig values, String name) {

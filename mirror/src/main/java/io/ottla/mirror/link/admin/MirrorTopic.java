@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
@@ -83,6 +84,20 @@ public record MirrorTopic(String name, Map<String, String> values) {
     /** Whether the same offsets may mean other records at the source. */
     public boolean hasOtherRecords(TopicPartition partition) {
         return state(partition) == MirrorState.DIVERGED || state(partition) == MirrorState.SOURCE_CHANGED;
+    }
+
+    /** Whether the partition copies nothing until somebody acts. */
+    public boolean needsOperator(TopicPartition partition) {
+        return hasOtherRecords(partition)
+                || Set.of(MirrorState.GAP, MirrorState.STALE, MirrorState.FAILED)
+                        .contains(state(partition));
+    }
+
+    /** How many of the source's offsets it has skipped or truncated. */
+    public long lostOffsets() {
+        return partitions().stream()
+                .mapToLong(partition -> number(partition, "lost.records").orElse(0L))
+                .sum();
     }
 
     public boolean isCopying(TopicPartition partition) {

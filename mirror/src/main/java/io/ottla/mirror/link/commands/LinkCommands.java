@@ -18,6 +18,7 @@ import io.ottla.parts.MirrorState;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.Stall;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,8 +78,9 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
             throw new InvalidRequestException("a link cannot be named " + name + ": use letters or digits");
         }
         LinkSettings.checkNames(given.keySet());
-        var unused = new LinkSettings(given);
-        Link link = new Link(name, given, Set.of());
+        Map<String, String> values = LinkSettings.withStartFixed(given, Instant.now());
+        var unused = new LinkSettings(values);
+        Link link = new Link(name, values, Set.of());
         store(link, "unknown", true);
         return link;
     }
@@ -93,8 +95,8 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     void alter(String name, Map<String, String> set, Set<String> unset) {
         LinkSettings.checkNames(set.keySet());
         LinkSettings.checkNames(unset);
-        var unused = new LinkSettings(set);
-        Map<String, String> values = new HashMap<>(set);
+        Map<String, String> values = LinkSettings.withStartFixed(set, Instant.now());
+        var unused = new LinkSettings(values);
         Set<String> removed = new HashSet<>(unset);
         // Without a value, the link would count as one of 0.1.0.
         if (removed.remove(LinkSettings.ACL_SCOPE)) {

@@ -69,7 +69,12 @@ record MirrorStatus(
                         GroupSync.REFUSED + topic.name(),
                         Keeper.SYNC)
                 .map(subject -> problems.getOrDefault(subject, ""));
-        Stream<Optional<String>> last = Stream.of(missingPartitions(), stall.map(Stall::reason));
+        Stream<Optional<String>> last = Stream.of(
+                missingPartitions(),
+                stall.map(Stall::reason),
+                Optional.of(topic.lostOffsets())
+                        .filter(lost -> lost > 0)
+                        .map(lost -> lost + " offsets were given up, because the source no longer had them"));
         return Stream.of(
                         worst().map(partition -> topic.text(partition, "reason")).stream(),
                         ofKeeper,

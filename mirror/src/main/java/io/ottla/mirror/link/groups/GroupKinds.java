@@ -117,16 +117,20 @@ public record GroupKinds(Set<String> shares) {
         return unstarted;
     }
 
-    /** Those of these share groups that are known to begin with a partition's first record. */
-    static Set<String> startingEarliest(LinkAdmin cluster, Collection<String> groups) {
+    /** The reset policies of those of these share groups whose settings can be read. */
+    static Map<String, String> resetPolicies(LinkAdmin cluster, Collection<String> groups) {
         var resources = groups.stream()
                 .map(group -> new ConfigResource(ConfigResource.Type.GROUP, group))
                 .toList();
-        return Answers.of(cluster.admin().describeConfigs(resources).values()).values().entrySet().stream()
-                .filter(entry -> entry.getValue().entries().stream()
-                        .anyMatch(setting -> setting.name().equals(RESET_POLICY) && "earliest".equals(setting.value())))
-                .map(entry -> entry.getKey().name())
-                .collect(Collectors.toSet());
+        Map<String, String> policies = new HashMap<>();
+        if (!resources.isEmpty()) {
+            Answers.of(cluster.admin().describeConfigs(resources).values())
+                    .values()
+                    .forEach((group, config) -> Optional.ofNullable(
+                                    LinkAdmin.visible(config).get(RESET_POLICY))
+                            .ifPresent(policy -> policies.put(group.name(), policy)));
+        }
+        return policies;
     }
 
     private static boolean servesShareGroups(LinkAdmin cluster) {

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,6 +53,7 @@ public final class GroupSync {
     private final ClusterClients clients;
     private final CopiedOffsets previous;
     private final OffsetWarnings warnings;
+    private final UnstartedShares unstarted;
     private final HeldOffsets held = new HeldOffsets();
 
     /** Why offsets are copied. */
@@ -77,6 +77,7 @@ public final class GroupSync {
         this.clients = clients;
         this.previous = previous;
         this.warnings = warnings;
+        this.unstarted = new UnstartedShares(previous);
     }
 
     /**
@@ -107,11 +108,8 @@ public final class GroupSync {
         var originals =
                 occasion == Occasion.LAST ? kinds.stable(source, groups, partitions) : kinds.committed(source, groups);
         var read = only(originals.values(), Set.copyOf(partitions));
-        var unstarted = kinds.unstarted(source, groups, partitions);
-        startEarliest(source, unstarted, read);
-        warnings.unstarted(unstarted.entrySet().stream()
-                .map(entry -> entry.getKey() + " in " + named(entry.getValue()))
-                .collect(Collectors.toSet()));
+        warnings.unstarted(unstarted.start(source, kinds.unstarted(source, groups, partitions), read));
+        warnings.passed(List.of());
         var due = read;
         if (occasion == Occasion.ROUND && settings.holdsOffsetsBack() && !read.isEmpty()) {
             due = release(source, settings, all, read, problems);
@@ -142,20 +140,6 @@ public final class GroupSync {
         previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
     }
 
-    /** Kafka shows no start offset before the first acknowledgement, and the group's reset policy is not copied. */
-    private static void startEarliest(
-            LinkAdmin source,
-            Map<String, List<TopicPartition>> unstarted,
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> read) {
-        if (!unstarted.isEmpty()) {
-            for (String group : GroupKinds.startingEarliest(source, unstarted.keySet())) {
-                var offsets = read.computeIfAbsent(group, name -> new HashMap<>());
-                Objects.requireNonNull(unstarted.remove(group))
-                        .forEach(partition -> offsets.putIfAbsent(partition, new OffsetAndMetadata(0)));
-            }
-        }
-    }
-
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> only(
             Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Set<TopicPartition> partitions) {
         Map<String, Map<TopicPartition, OffsetAndMetadata>> found = new HashMap<>();
@@ -179,6 +163,11 @@ public final class GroupSync {
                 .collect(Collectors.toSet());
         long nowMs = System.currentTimeMillis();
         Map<TopicPartition, Long> written = source.allEnds(MirrorTopic.namesOf(linked));
+        List<TopicPartition> stopped = linked.stream()
+                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::needsOperator))
+                .toList();
+        stopped.forEach(written::remove);
+        warnings.passed(stopped);
         Map<TopicPartition, Long> copied = copiedEnds(linked);
         // A healthy mirror is some milliseconds behind. That must not cost a whole round.
         for (int poll = 0; poll < CATCH_UP_POLLS; poll++) {
@@ -201,10 +190,7 @@ public final class GroupSync {
     }
 
     private Map<TopicPartition, Long> copiedEnds(List<MirrorTopic> linked) {
-        Map<TopicPartition, Long> ends = target.allEnds(MirrorTopic.namesOf(linked));
-        linked.forEach(mirror ->
-                mirror.partitions().stream().filter(mirror::hasOtherRecords).forEach(ends::remove));
-        return ends;
+        return target.allEnds(MirrorTopic.namesOf(linked));
     }
 
     /** The topics in which one of the source's offsets is neither copied nor released. */

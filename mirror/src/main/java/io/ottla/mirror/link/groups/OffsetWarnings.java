@@ -3,8 +3,10 @@ package io.ottla.mirror.link.groups;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Decides the warnings about group offsets. A round reports problems only for the mirrors that copy. What a mirror lacked when it
@@ -22,6 +24,7 @@ public final class OffsetWarnings {
     private final Map<String, String> reasonsByTopic = new HashMap<>();
     private final Set<String> examined = new HashSet<>();
     private Set<String> unstarted = Set.of();
+    private List<TopicPartition> passed = List.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -51,6 +54,11 @@ public final class OffsetWarnings {
         unstarted = groups;
     }
 
+    /** The partitions that need an operator, for which no offsets wait. */
+    void passed(List<TopicPartition> stopped) {
+        passed = stopped;
+    }
+
     /** A round has compared the offsets in all partitions of these topics. */
     void examined(Collection<String> topics) {
         examined.addAll(topics);
@@ -77,8 +85,15 @@ public final class OffsetWarnings {
         if (!unstarted.isEmpty() && !linked.isEmpty()) {
             warnings.put(
                     "share groups",
-                    "the source has no start offset of " + GroupSync.named(unstarted) + ", so after a move "
-                            + GroupKinds.RESET_POLICY + " of this cluster decides where the workers begin");
+                    "the source shows no start offset of " + GroupSync.named(unstarted) + ", so after a move "
+                            + GroupKinds.RESET_POLICY
+                            + " decides where the workers begin: the source's as of the link's first look, or this cluster's if that one cannot be read");
+        }
+        if (!passed.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    GroupSync.HELD,
+                    "they are copied although " + GroupSync.named(passed)
+                            + " cannot catch up, so after a failover a group may have passed input whose results are missing there");
         }
         return warnings;
     }

@@ -108,7 +108,8 @@ public final class MirrorLeader {
             // A new mirror, or one that has just accepted a loss, starts wherever the source starts by now.
             boolean starting = empty && wanted.syncedAtMs() == 0;
             Trouble found = Alignment.outOfRange(own, range, starting && wanted.lostRecords() == 0);
-            align(found, followsCuts || (starting && found.kind() == Trouble.Kind.GAP), nowMs);
+            boolean skips = starting || (wanted.firstCopy() && !range.ownRetention());
+            align(found, followsCuts || (skips && found.kind() == Trouble.Kind.GAP), nowMs);
         } else if (answer instanceof Problem problem) {
             retry(problem.kind(), problem.reason(), nowMs);
         }
@@ -130,7 +131,7 @@ public final class MirrorLeader {
             retry(Trouble.Kind.FAILED, "Cannot copy the batch at offset " + end + ": " + fault.get() + ".", nowMs);
             return;
         }
-        wanted = wanted.withTrouble(Optional.empty());
+        wanted = wanted.withTrouble(Optional.empty()).withFirstCopy(wanted.firstCopy() && end < answer.highWatermark());
         commitBeforeFetch = position.offset();
         if (end == position.offset() && answer.records().sizeInBytes() > 0) {
             pausedAtMs = nowMs;

@@ -32,8 +32,17 @@ public sealed interface SourceAnswer {
     /** The source does not have the mirror's last record. Its nearest epoch ends at {@code end}. */
     record Diverging(EpochEndOffset end) implements SourceAnswer {}
 
-    /** The source refused the position. The offsets come from ListOffsets, because Kafka's refusal has none. */
-    record OutOfRange(long logStartOffset, long highWatermark) implements SourceAnswer {}
+    /**
+     * The source refused the position. The offsets come from ListOffsets, because Kafka's refusal has none.
+     *
+     * @param ownRetention whether the mirror is meant to keep records that its source deletes
+     */
+    record OutOfRange(long logStartOffset, long highWatermark, boolean ownRetention) implements SourceAnswer {
+        /** For a mirror that deletes with its source. */
+        public OutOfRange(long logStartOffset, long highWatermark) {
+            this(logStartOffset, highWatermark, false);
+        }
+    }
 
     /** The source cannot be read. */
     record Problem(Trouble.Kind kind, String reason) implements SourceAnswer {
