@@ -31,7 +31,7 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
 
 /**
- * A source and two sinks of two partitions, which a test directs through files in the folder {@code dir}.
+ * A source and three sinks of two partitions, which a test directs through files in the folder {@code dir}.
  *
  * <pre>
  * fault-METHOD-KIND   the method misbehaves once, and deletes the file
@@ -258,6 +258,9 @@ public final class Scripted {
 
         @Override
         public Class<? extends Task> taskClass() {
+            if (script.settings.containsKey("seldom")) {
+                return Seldom.class;
+            }
             return script.settings.containsKey("buffer") ? Buffering.class : Writing.class;
         }
 
@@ -354,6 +357,17 @@ public final class Scripted {
                 script.append("target", buffer);
                 buffer.clear();
             }
+        }
+    }
+
+    /** Fills a file for longer than any test, and meanwhile reports the offsets that it had stored before. */
+    public static class Seldom extends Writing {
+        @Override
+        public Map<TopicPartition, OffsetAndMetadata> preCommit(Map<TopicPartition, OffsetAndMetadata> offsets) {
+            script.enter("flush");
+            Map<TopicPartition, OffsetAndMetadata> stored = new HashMap<>();
+            offsets.keySet().forEach(partition -> stored.put(partition, new OffsetAndMetadata(0)));
+            return stored;
         }
     }
 

@@ -76,9 +76,10 @@ public record Options(
     public @Nullable Object value(Struct struct, Field field) {
         return keepNulls && field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
     }
-    /** A name without dots, made valid if that is switched on. */
+    /** A name without dots, made valid if that is switched on. The user has not chosen those of a JSON union's branches. */
     public String name(String name) {
-        return scrubNames && !VALID_NAME.matcher(name).matches()
+        return (scrubNames || name.startsWith(ConnectData.JSON_UNION))
+                        && !VALID_NAME.matcher(name).matches()
                 ? URLEncoder.encode(name, StandardCharsets.UTF_8)
                         .replaceAll("\\W", "_")
                         .replaceFirst("^(?=\\d)", "x")

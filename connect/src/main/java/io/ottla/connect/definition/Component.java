@@ -4,6 +4,7 @@ import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.plugin.PluginKind;
 import io.ottla.connect.plugin.Plugins;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,15 @@ public record Component(
                 settings.remove("plugin.version"),
                 settings);
     }
+    /** The converters, transforms and predicates of a connector. The worker's settings name the converters that it does not. */
+    public static List<Component> all(Map<String, String> config, Map<String, String> worker) {
+        List<Component> all = new ArrayList<>();
+        CONVERTERS.forEach(key -> all.add(converter(config.get(key) == null ? worker : config, key)));
+        ConnectorKeys.list(config.get("transforms")).forEach(alias -> all.add(transform(config, alias)));
+        ConnectorKeys.list(config.get("predicates")).forEach(alias -> all.add(predicate(config, alias)));
+        return all;
+    }
+
     /** The transform with this alias. */
     public static Component transform(Map<String, String> config, String alias) {
         Component transform = typed(PluginKind.TRANSFORMATION, config, "transforms." + alias + ".");

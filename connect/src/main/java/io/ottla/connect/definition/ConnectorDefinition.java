@@ -62,10 +62,27 @@ public record ConnectorDefinition(
     public long number(String key) {
         return Long.parseLong(text(key));
     }
-    /** The group.instance.id of a sink task, without the task number. It allows only the characters of a topic name. */
-    public String memberPrefix() {
-        return "connector-" + (name.matches("[\\w.-]{1,200}") ? name : Integer.toHexString(name.hashCode())) + "-";
+    /** The time without progress after which a task is stalled. */
+    public long stallMs() {
+        return parsed.get(HostSettings.STALL_MS) instanceof Long own
+                ? own
+                : environment.settings().stallMs();
     }
+
+    /**
+     * The group.instance.id of a sink task, without the task number. It allows only the characters of a topic name. Two Connect
+     * clusters may share a sink's consumer group, and must not fence each other.
+     */
+    public String memberPrefix() {
+        String cluster = environment.settings().groupId();
+        return "connector-" + word(name, 200)
+                + (cluster.equals(HostSettings.DEFAULT_GROUP) ? "" : "_" + word(cluster, 24)) + "-";
+    }
+
+    private static String word(String text, int maxChars) {
+        return text.matches("[\\w.-]{1," + maxChars + "}") ? text : Integer.toHexString(text.hashCode());
+    }
+
     /** A new connector object. */
     public Loaded<Connector> newConnector() {
         return environment.plugins().create(plugin, Connector.class);

@@ -1,6 +1,7 @@
 package io.ottla.connect.definition;
 
 import io.ottla.connect.plugin.PluginKind;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -100,6 +101,12 @@ public final class ConnectorKeys {
                     "The converter's version or version range.");
         }
         choice("config.action.reload", "What happens when a secret expires.", "restart", "none");
+        add(
+                HostSettings.STALL_MS,
+                ConfigDef.Type.LONG,
+                null,
+                ConnectorKeys::checkStallLimit,
+                "Milliseconds without progress after which a task is stalled; by default the node's.");
     }
 
     private void errors() {
@@ -224,6 +231,14 @@ public final class ConnectorKeys {
                 ++order,
                 ConfigDef.Width.MEDIUM,
                 name);
+    }
+
+    private static void checkStallLimit(String name, Object value) {
+        if (value instanceof Long millis
+                && (millis < HostSettings.MIN_STALL_MS
+                        || millis > Duration.ofDays(365).toMillis())) {
+            throw new ConfigException(name, value, "use between " + HostSettings.MIN_STALL_MS + " ms and a year");
+        }
     }
 
     private static void checkCount(String name, Object value) {

@@ -1,5 +1,6 @@
 package io.ottla.connect.definition;
 
+import io.ottla.connect.state.StoredConnector;
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,8 +11,14 @@ import org.apache.kafka.connect.storage.SimpleHeaderConverter;
 
 /** The worker's settings that affect plugins, under Kafka Connect's names and with secrets resolved. */
 public record HostSettings(Map<String, String> values) {
-    /** The key under which the node passes {@code ottla.connect.stall.ms}. */
-    public static final String STALL_MS = "ottla.stall.ms";
+    /** The key under which the node passes {@code ottla.connect.stall.ms}. A connector sets its own limit under the same key. */
+    public static final String STALL_MS = StoredConnector.STALL_MS;
+
+    /** Tasks report every 2 s. */
+    public static final long MIN_STALL_MS = 5_000;
+
+    /** The name of a Connect cluster whose operator has chosen none. */
+    public static final String DEFAULT_GROUP = "ottla-connect";
 
     /** The key under which the node passes {@code ottla.connect.restart.record.attempts}. */
     public static final String RECORD_ATTEMPTS = "ottla.restart.record.attempts";

@@ -20,7 +20,13 @@ public sealed interface Message extends PipeMessage {
     record Assign(List<Assignment> assignments, Map<String, String> logLevels) implements Message {}
 
     /** Tasks may write for this long. The lost units may already run elsewhere, and end without a flush. */
-    record Lease(long durationMs, List<Unit> lost) implements Message {}
+    record Lease(long durationMs, List<Unit> lost) implements Message {
+        /** A worker with units exits when it has had no message for so long. A node that works sends one every second. */
+        public static final int SILENCE_SECONDS = 30;
+
+        /** The exit code of that worker. */
+        public static final int SILENCE_EXIT_CODE = 5;
+    }
 
     /** These units were running when the previous process exited. */
     record Crashed(List<Unit> units) implements Message {}

@@ -8,6 +8,7 @@ import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.NodeName;
+import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.StatusState;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
@@ -23,8 +24,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,7 @@ public final class ConnectNode implements AutoCloseable {
      * @param url the advertised URL of the HTTP port, which other nodes may have too; may block
      * @param hasRegistry whether that port serves the schema registry
      * @param hasTopic looks a topic up in the node's own metadata, without a request
+     * @param standby tells what links have to do with these topics, of which the first is the placement topic
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
      */
@@ -68,6 +72,7 @@ public final class ConnectNode implements AutoCloseable {
             Supplier<String> url,
             boolean hasRegistry,
             Predicate<String> hasTopic,
+            Function<List<String>, Standby> standby,
             ClusterClients clients,
             Supplier<NodeKey> key) {}
 
@@ -82,9 +87,23 @@ public final class ConnectNode implements AutoCloseable {
 
     /** Activates Connect if the cluster uses it. Any client can create its topics, so this node must be set up too. */
     public void activateIfUsed() {
-        if (!activating && isUsed() && settings.isSetUp()) {
+        if (!activating && isUsed() && !standby().mirrored() && settings.isSetUp()) {
             beginActivation();
         }
+    }
+
+    /** Whether its topics have become mirrors since it has read them. The link may replace their records, so it must be closed. */
+    public boolean isOutdated() {
+        return activating && standby().mirrored();
+    }
+
+    private Standby standby() {
+        return settings.isForeign()
+                ? Standby.NONE
+                : host.standby()
+                        .apply(Stream.of("placement", "config", "offset", "status")
+                                .map(settings::topic)
+                                .toList());
     }
 
     private boolean isUsed() {
@@ -104,6 +123,9 @@ public final class ConnectNode implements AutoCloseable {
                     "Connect is not set up on this node; install the plugins in "
                             + settings.pluginPath().get(0) + ", or set ottla.connect.plugin.path");
         }
+        if (standby().mirrored()) {
+            throw HttpError.of(503, Standby.MIRRORED);
+        }
         beginActivation();
         try {
             if (activated.await(ACTIVATION_WAIT_SECONDS, TimeUnit.SECONDS)) {
@@ -117,7 +139,10 @@ public final class ConnectNode implements AutoCloseable {
 
     /** Signs the owners of all connectors with the cluster's current key. Blocks, and throws as {@link #activate} does. */
     public void signOwnersAgain() {
-        if (!owners.areEnabled() || !settings.isSetUp() || !(activating || isUsed())) {
+        if (!owners.areEnabled()
+                || !settings.isSetUp()
+                || !(activating || isUsed())
+                || standby().mirrored()) {
             return;
         }
         InternalTopics topics = activate().internalTopics();
@@ -142,7 +167,7 @@ public final class ConnectNode implements AutoCloseable {
         }
         return active.internalTopics().hasKafkaWorkers()
                 ? Optional.of("Kafka Connect workers of group " + settings.group() + " are running")
-                : Optional.empty();
+                : active.standbyObstacle();
     }
 
     /** The worker processes. */
@@ -267,7 +292,9 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     private synchronized void join(InternalTopics internalTopics, ClusterClients opened) {
-        Coordinator joined = new Coordinator(settings, name(), internalTopics, workers(), plugins);
+        Abilities abilities = new Abilities(
+                plugins, new HostSettings(settings.start(workerDefaults()).properties()));
+        Coordinator joined = new Coordinator(settings, name(), internalTopics, workers(), abilities, this::standby);
         clients = opened;
         coordinator = joined;
         joined.start();

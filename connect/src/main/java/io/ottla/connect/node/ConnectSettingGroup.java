@@ -1,5 +1,6 @@
 package io.ottla.connect.node;
 
+import io.ottla.connect.definition.HostSettings;
 import io.ottla.parts.SettingGroup;
 import io.ottla.parts.stall.StallRule;
 import io.ottla.text.TextFiles;
@@ -112,7 +113,7 @@ public final class ConnectSettingGroup {
                         "stall.ms",
                         ConfigDef.Type.LONG,
                         StallRule.DEFAULT_LIMIT_MS,
-                        ConfigDef.Range.atLeast(5_000),
+                        ConfigDef.Range.atLeast(HostSettings.MIN_STALL_MS),
                         medium,
                         "How long a connector or task may make no progress before it is shown as stalled.")
                 .define(

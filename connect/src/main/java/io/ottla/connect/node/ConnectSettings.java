@@ -34,6 +34,7 @@ public final class ConnectSettings {
     private final AbstractConfig own;
     private final Map<String, String> worker = new HashMap<>();
     private final Map<String, Object> storeConnection = new HashMap<>();
+    private final boolean foreign;
     private final boolean external;
     private final Path dataDirectory;
 
@@ -61,12 +62,13 @@ public final class ConnectSettings {
         if (worker.containsKey("config.providers")) {
             worker.putAll(Secrets.resolveWithBuiltInProviders(worker));
         }
-        external = worker.containsKey("bootstrap.servers") || worker.containsKey("config.storage.topic");
+        foreign = worker.containsKey("bootstrap.servers");
+        external = foreign || worker.containsKey("config.storage.topic");
         worker.putIfAbsent(
                 "plugin.path",
                 dataDirectory.resolve(ConnectSettingGroup.PLUGIN_FOLDER).toString());
         worker.putIfAbsent("shared.path", dataDirectory.resolve("libs").toString());
-        worker.putIfAbsent("group.id", "ottla-connect");
+        worker.putIfAbsent("group.id", HostSettings.DEFAULT_GROUP);
         worker.putIfAbsent("config.storage.topic", "_" + group() + "-configs");
         worker.putIfAbsent("offset.storage.topic", "_" + group() + "-offsets");
         worker.putIfAbsent("status.storage.topic", "_" + group() + "-status");
@@ -112,6 +114,11 @@ public final class ConnectSettings {
     /** Whether the settings name a cluster or topics that may already hold connectors. */
     boolean isExternal() {
         return external;
+    }
+
+    /** Whether the settings name a cluster, which need not be the node's. */
+    boolean isForeign() {
+        return foreign;
     }
 
     /** Whether Connect uses the node's own cluster, and that is secured. */

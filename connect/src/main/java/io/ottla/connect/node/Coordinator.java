@@ -7,6 +7,7 @@ import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Placement;
+import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StatusBoard;
 import io.ottla.connect.state.StatusState;
@@ -23,6 +24,8 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
@@ -35,6 +38,9 @@ public final class Coordinator {
 
     private static final Logger log = LoggerFactory.getLogger(Coordinator.class);
     private static final long GROUP_CHECK_MS = 2_000;
+
+    /** Without a worker file's topics, Kafka's workers would have to be given Ottla's group on purpose. */
+    private static final long OWN_GROUP_CHECK_MS = 30_000;
     /** A node that completes no round for this long stops its units. They probably run elsewhere. */
     private static final long ISOLATION_LIMIT_MS = 30_000;
 
@@ -45,11 +51,14 @@ public final class Coordinator {
     private final Predicate<StoredConnector> transactional;
     private final TaskGenerations generations;
     private final GenerationGate gate;
+    private final Abilities abilities;
+    private final Supplier<Standby> standby;
     private final Periodic jobs = new Periodic();
     private final ExecutorService events = Threads.pool("connect-events", 4, 10_000);
     private volatile long lastRoundMs = Threads.nowMs();
     private volatile long leaseEndMs = Threads.nowMs();
     private volatile GenerationGate.Outlook outlook = new GenerationGate.Outlook(-1, Set.of());
+    private volatile Set<String> lacking = Set.of();
     private Map<String, Long> seenRestarts = Map.of();
     private long caughtUpNanos = System.nanoTime();
 
@@ -58,13 +67,16 @@ public final class Coordinator {
             String self,
             InternalTopics internalTopics,
             Workers workers,
-            InstalledPlugins plugins) {
+            Abilities abilities,
+            Supplier<Standby> standby) {
+        this.abilities = abilities;
+        this.standby = standby;
         this.settings = settings;
         this.self = self;
         this.internalTopics = internalTopics;
         this.workers = workers;
-        transactional = connector ->
-                settings.isExactlyOnce() && !plugins.type(connector.config()).equals("sink");
+        transactional = connector -> settings.isExactlyOnce()
+                && !abilities.plugins().type(connector.config()).equals("sink");
         // A node may need a session to learn of new tasks, and another to say that its former ones have ended.
         gate = new GenerationGate(settings.stopTimeoutMs() + 2L * settings.sessionTimeoutMs());
         generations = new TaskGenerations(internalTopics, workers, transactional);
@@ -81,11 +93,13 @@ public final class Coordinator {
     }
 
     void start() {
+        findLacking();
+        jobs.every(ROUND_MS, "abilities", this::findLacking);
         jobs.every(ROUND_MS, "placement", this::round);
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
         jobs.every(ROUND_MS / 2, "stalls", this::judge);
         jobs.every(ROUND_MS / 2, "status", this::publishStatus);
-        jobs.every(GROUP_CHECK_MS, "take-over", () -> {
+        jobs.every(settings.isExternal() ? GROUP_CHECK_MS : OWN_GROUP_CHECK_MS, "take-over", () -> {
             internalTopics.checkKafkaWorkers();
             internalTopics.requireNoKafkaWorkers();
         });
@@ -149,14 +163,39 @@ public final class Coordinator {
     private void round() {
         Placement placement = internalTopics.placement();
         // The tasks of a deleted connector need a lease until they have stopped.
-        if (!placement.isEmpty() || !units().isEmpty() || !workers.reports().isEmpty()) {
+        boolean hasWork =
+                !placement.isEmpty() || !units().isEmpty() || !workers.reports().isEmpty();
+        if (hasWork && standbyObstacle().isEmpty()) {
             long sentMs = Threads.nowMs();
-            internalTopics.writePlacement(List.of(placement.heartbeat(outlook)));
+            internalTopics.writePlacement(List.of(placement.heartbeat(outlook, lacking)));
             leaseEndMs = Leases.endMs(sentMs, settings.sessionTimeoutMs());
             internalTopics.writePlacement(
                     placement.round(units(), workers.reports().keySet()));
         }
         lastRoundMs = Threads.nowMs();
+    }
+
+    /** It has its own thread, because it may read the plugin folders. */
+    private void findLacking() {
+        lacking = internalTopics.configs().connectors().stream()
+                .filter(connector -> !abilities.canRun(connector.config()))
+                .map(StoredConnector::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Why the connectors that a link has copied do not run here. */
+    Optional<String> standbyObstacle() {
+        return standby.get().obstacle(internalTopics.placement());
+    }
+
+    /** Lets them run, and returns whether they had waited for that. Blocks. */
+    public boolean endStandby() {
+        internalTopics.catchUp();
+        boolean waited = standbyObstacle().isPresent();
+        if (waited) {
+            internalTopics.writePlacement(List.of(Placement.start()));
+        }
+        return waited;
     }
 
     private List<Unit> units() {
@@ -172,6 +211,8 @@ public final class Coordinator {
                 stored, workers.reports().keySet(), internalTopics.placement().outlooks(), Threads.nowMs());
         List<StoredConnector> connectors = suspended ? List.of() : stored;
         List<Assignment> next = connectors.stream()
+                .filter(connector -> !lacking.contains(connector.name())
+                        || !internalTopics.placement().runsElsewhere(connector.name()))
                 .flatMap(this::assignments)
                 .filter(gate::admits)
                 .toList();
@@ -207,7 +248,7 @@ public final class Coordinator {
         return Threads.nowMs() - lastRoundMs > ISOLATION_LIMIT_MS
                 ? Optional.of("node " + NodeName.address(self)
                         + " runs nothing, because it cannot write and read topic " + settings.topic("placement"))
-                : Optional.empty();
+                : standbyObstacle();
     }
 
     private void renewLeases(boolean suspended) {
@@ -233,7 +274,9 @@ public final class Coordinator {
 
     /** It has its own thread, because writing statuses blocks while the cluster is unavailable. */
     private void judge() {
-        internalTopics.board().update(units(), reports(), suspension(), System.currentTimeMillis());
+        StatusBoard board = internalTopics.board();
+        board.limit(internalTopics.configs().connectors());
+        board.update(units(), reports(), suspension(), System.currentTimeMillis());
     }
 
     private void publishStatus() {

@@ -1,11 +1,14 @@
 package io.ottla.connect.node;
 
 import io.ottla.connect.plugin.PluginIndex;
+import io.ottla.connect.plugin.PluginInfo;
+import io.ottla.connect.plugin.PluginKind;
 import io.ottla.parts.worker.Threads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.jspecify.annotations.Nullable;
@@ -17,13 +20,15 @@ public final class InstalledPlugins {
     private static final Logger log = LoggerFactory.getLogger(InstalledPlugins.class);
 
     private static final long RESCAN_MS = 2_000;
-    private static final int MAX_TYPES = 10_000;
-    private static final String UNKNOWN = "unknown";
+    private static final int MAX_FOUND = 10_000;
 
     private final List<Path> path;
-    private final Map<String, String> types = new ConcurrentHashMap<>();
+    private final Map<Query, Optional<PluginInfo>> found = new ConcurrentHashMap<>();
     private volatile long scannedMs;
     private volatile @Nullable PluginIndex index;
+
+    private record Query(
+            Set<PluginKind> kinds, String name, @Nullable String range) {}
 
     InstalledPlugins(List<Path> path) {
         this.path = path;
@@ -39,32 +44,42 @@ public final class InstalledPlugins {
                 .forEach(problem -> log.warn("{}", problem));
         index = next;
         scannedMs = Threads.nowMs();
-        if (old == null || !next.hasSameArchives(old) || types.size() >= MAX_TYPES) {
-            types.clear();
+        if (old == null || !next.hasSameArchives(old) || found.size() >= MAX_FOUND) {
+            found.clear();
         }
         return next;
     }
 
     /** A connector's type: source, sink, or unknown if its plugin is not installed. */
     public String type(Map<String, String> config) {
-        String name = String.valueOf(config.get("connector.class"));
-        String known = types.get(name);
-        return known == null || (known.equals(UNKNOWN) && Threads.nowMs() - scannedMs >= RESCAN_MS)
-                ? lookUp(name)
-                : known;
+        return find(PluginIndex.CONNECTORS, String.valueOf(config.get("connector.class")), null)
+                .map(plugin -> plugin.kind().restName())
+                .orElse("unknown");
+    }
+
+    /** The connector that a configuration names, in its version. */
+    Optional<PluginInfo> connector(Map<String, String> config) {
+        return find(
+                PluginIndex.CONNECTORS,
+                String.valueOf(config.get("connector.class")),
+                config.get("connector.plugin.version"));
+    }
+
+    Optional<PluginInfo> find(Set<PluginKind> kinds, String name, @Nullable String range) {
+        Query query = new Query(kinds, name, range);
+        Optional<PluginInfo> known = found.get(query);
+        return known == null || (known.isEmpty() && Threads.nowMs() - scannedMs >= RESCAN_MS) ? lookUp(query) : known;
     }
 
     /** A search for a missing class opens every jar, so its result is kept until an archive changes. */
-    private synchronized String lookUp(String name) {
+    private synchronized Optional<PluginInfo> lookUp(Query query) {
         PluginIndex current = refreshed();
-        return types.computeIfAbsent(name, unused -> typeIn(current, name).orElse(UNKNOWN));
-    }
-
-    private static Optional<String> typeIn(PluginIndex plugins, String name) {
-        try {
-            return Optional.of(plugins.connector(name, null).kind().restName());
-        } catch (ConnectException notInstalled) {
-            return Optional.empty();
-        }
+        return found.computeIfAbsent(query, unused -> {
+            try {
+                return Optional.of(current.find(query.kinds(), query.name(), query.range(), null));
+            } catch (ConnectException notInstalled) {
+                return Optional.empty();
+            }
+        });
     }
 }

@@ -25,10 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a worker process, and what it has reported. */
 final class WorkerJvm {
-    /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM. */
-    private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143);
+    /** The exit codes after SIGHUP, SIGINT, SIGKILL and SIGTERM, and after the node's silence. No plugin is to blame for them. */
+    private static final Set<Integer> KILLED = Set.of(129, 130, 137, 143, Message.Lease.SILENCE_EXIT_CODE);
 
     private static final long EXIT_MARGIN_MS = 2_000;
+    private static final long LEASE_EVERY_MS = 1_000;
     private static final long BEANS_VALID_MS = 30_000;
 
     private final ChildJvm child;
@@ -37,6 +38,7 @@ final class WorkerJvm {
     private Message.Assign assigned = new Message.Assign(List.of(), Map.of());
 
     private long leaseEndMs = Long.MIN_VALUE;
+    private long leaseSentMs;
 
     private volatile @Nullable String outOfMemory;
     private volatile List<Beans.Value> beans = List.of();
@@ -83,8 +85,9 @@ final class WorkerJvm {
 
     void renewLease(long endMs, Predicate<Assignment> isLost) {
         List<Unit> lost = holders.lost(isLost);
-        if (endMs != leaseEndMs || !lost.isEmpty()) {
+        if (endMs != leaseEndMs || !lost.isEmpty() || Threads.nowMs() - leaseSentMs >= LEASE_EVERY_MS) {
             leaseEndMs = endMs;
+            leaseSentMs = Threads.nowMs();
             pipe().send(new Message.Lease(endMs - Threads.nowMs(), lost));
         }
     }
@@ -94,6 +97,10 @@ final class WorkerJvm {
     }
 
     String exitReason() {
+        if (child.exitCode() == Message.Lease.SILENCE_EXIT_CODE) {
+            return "The worker process has ended its tasks, because its node was silent for "
+                    + Message.Lease.SILENCE_SECONDS + " s";
+        }
 
         String blame =
                 suspect().map(name -> ", attributed to connector " + name).orElse("");

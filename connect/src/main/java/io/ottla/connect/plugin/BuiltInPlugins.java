@@ -15,7 +15,7 @@ import org.apache.kafka.common.utils.AppInfoParser;
 /** The plugins on the node's own class path. */
 final class BuiltInPlugins {
     static final List<PluginInfo> DECLARED = declared();
-    private static final Map<String, String> REPLACEMENTS = Map.of(
+    static final Map<String, String> REPLACEMENTS = Map.of(
             "io.confluent.connect.avro.AvroConverter", "io.ottla.connect.convert.avro.AvroConverter",
             "io.confluent.connect.json.JsonSchemaConverter", "io.ottla.connect.convert.json.JsonSchemaConverter",
             "io.confluent.connect.protobuf.ProtobufConverter", "io.ottla.connect.convert.protobuf.ProtobufConverter");

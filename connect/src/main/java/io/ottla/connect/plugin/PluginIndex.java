@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The installed plugins, found without running any of their code. Immutable. */
 public final class PluginIndex {
-    static final Set<PluginKind> CONNECTORS = Set.of(PluginKind.SOURCE, PluginKind.SINK);
+    /** The kinds of connectors. */
+    public static final Set<PluginKind> CONNECTORS = Set.of(PluginKind.SOURCE, PluginKind.SINK);
+
     private final List<Path> pluginPath;
     private final Map<Path, PluginFolder> folders = new TreeMap<>();
     private final List<String> problems = new ArrayList<>();
@@ -81,7 +83,8 @@ public final class PluginIndex {
         return find(CONNECTORS, nameOrAlias, versionRange, null);
     }
 
-    PluginInfo find(Set<PluginKind> kinds, String name, @Nullable String range, @Nullable Path preferred) {
+    /** The same for any kinds. A copy in the preferred folder wins. */
+    public PluginInfo find(Set<PluginKind> kinds, String name, @Nullable String range, @Nullable Path preferred) {
         List<PluginInfo> named = candidates(kinds, name.strip());
         if (named.isEmpty()) {
             throw new ConnectException("no plugin is named " + name + "; add it to " + pluginPath + " or use one of "

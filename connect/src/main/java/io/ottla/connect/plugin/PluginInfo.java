@@ -26,4 +26,9 @@ public record PluginInfo(
     public String toString() {
         return className + (location == null ? "" : " in " + location);
     }
+
+    /** Whether it is one of Ottla's converters that need a schema registry. */
+    public boolean isRegistryConverter() {
+        return location == null && BuiltInPlugins.REPLACEMENTS.containsValue(className);
+    }
 }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 final class PluginLoader extends URLClassLoader {
     private static final Logger log = LoggerFactory.getLogger(PluginLoader.class);
     private static final int MAX_DRIVERS = 100;
-    private static final Pattern SHARED =
-            Pattern.compile("(javax?|org\\.(w3c\\.dom|xml\\.sax|slf4j|apache\\.kafka))\\..*");
+    private static final Pattern SHARED = Pattern.compile(
+            "(java|javax(?!\\.(xml\\.bind|activation)\\.)|org\\.(w3c\\.dom|xml\\.sax|slf4j|apache\\.kafka))\\..*");
     private static final Pattern REPLACEABLE =
             Pattern.compile("org\\.apache\\.kafka\\.(common\\.config\\.provider\\..*|connect\\."
                     + "((transforms|json|file|mirror|converters|connector\\.policy)\\..*|storage\\.(String|SimpleHeader)Converter"

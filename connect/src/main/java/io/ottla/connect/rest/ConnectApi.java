@@ -108,6 +108,10 @@ public final class ConnectApi {
                                 "Validates a configuration",
                                 change(WorkerCalls::validate))
                         .taking("ConnectorConfig"),
+                Endpoint.post(
+                        "/connector-standby/start",
+                        "Starts the connectors that a link has copied",
+                        change(ConnectorChanges::endStandby)),
                 Endpoint.put("/admin/loggers/{logger}", "Sets a log level", change(WorkerCalls::setLevel))
                         .taking("ConnectLogLevel")
                         .asking("scope"));

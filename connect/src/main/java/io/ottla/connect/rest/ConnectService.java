@@ -10,10 +10,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.node.ConnectSettingGroup;
 import io.ottla.connect.node.ConnectSettings;
+import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;
+import io.ottla.parts.worker.Threads;
 import io.ottla.web.ConsoleRequests;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Endpoints;
@@ -48,8 +51,23 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
     /** Joins the Connect cluster if there is one. Sends no request. */
     void activateIfUsed() {
         if (!closed && mayBeUsed()) {
-            connect().activateIfUsed();
+            ConnectNode loaded = connect();
+            if (loaded.isOutdated()) {
+                forget(loaded);
+            } else {
+                loaded.activateIfUsed();
+            }
         }
+    }
+
+    private synchronized void forget(ConnectNode outdated) {
+        connect = null;
+        Threads.daemon("connect-close", outdated::close).start();
+    }
+
+    private Standby standby(List<String> topics) {
+        NodeMirrors mirrors = node.mirrors();
+        return Standby.of(topics.stream().map(mirrors::generation).toList(), mirrors.mirroredTo(topics.get(0)));
     }
 
     /** Follows a replacement of the cluster's secret. Blocks. */
@@ -141,8 +159,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
 
     private synchronized Route api() {
         if (api == null) {
-            ConnectNode loaded = connect();
-            api = new Endpoints(node.system(), node.observer(), new ConnectApi(() -> loaded).all()).route();
+            api = new Endpoints(node.system(), node.observer(), new ConnectApi(this::connect).all()).route();
         }
         return api;
     }
@@ -165,6 +182,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             () -> result(node.peers().url(node.peers().ownId()).toCompletableFuture()),
                             node.hasRole("registry"),
                             node::hasTopic,
+                            this::standby,
                             node.clients(),
                             () -> node.peers().key()));
             loaded.settings().topicReplicas().forEach(node::keepReplicas);

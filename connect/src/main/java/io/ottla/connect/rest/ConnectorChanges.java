@@ -7,6 +7,7 @@ import akka.http.javadsl.model.headers.Location;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.node.Coordinator;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Status;
@@ -112,6 +113,12 @@ final class ConnectorChanges {
     static HttpResponse restartTask(Request request) {
         request.internalTopics().restart(List.of(request.task()));
         return Responses.empty(204);
+    }
+
+    static HttpResponse endStandby(Request request) {
+        return Responses.ok(Map.of(
+                "started",
+                request.node().ifUsed().filter(Coordinator::endStandby).isPresent()));
     }
 
     private static Target initialState(JsonNode body) {

@@ -21,9 +21,14 @@ final class SinkBatch {
     private final List<SinkRecord> records = new ArrayList<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
     private final Optional<Culprit> suspect;
+    private final boolean buffers;
     private boolean suspected;
+    private boolean hasAcceptedSuspect;
+    private Map<TopicPartition, Culprit.Span> lastAccepted = Map.of();
 
-    SinkBatch(Optional<Culprit> suspect) {
+    /** A task that {@code buffers} may write a record, and fail on it, in a later call than the one that gave it. */
+    SinkBatch(Optional<Culprit> suspect, boolean buffers) {
+        this.buffers = buffers;
         this.suspect = suspect;
     }
 
@@ -39,7 +44,7 @@ final class SinkBatch {
         }
         polled.nextOffsets().forEach((partition, next) -> ends.merge(partition, next.offset(), Math::max));
         suspected |= !converted.isEmpty()
-                && suspect.filter(earlier -> earlier.overlaps(culprit(converted)))
+                && suspect.filter(earlier -> earlier.overlaps(Culprits.of(spans(converted))))
                         .isPresent();
     }
 
@@ -50,8 +55,11 @@ final class SinkBatch {
 
     /** The task has accepted what {@link #next} gave. */
     void accept(List<SinkRecord> offered, SinkProgress<TopicPartition> progress) {
+        hasAcceptedSuspect |= isSuspected();
         records.subList(0, offered.size()).clear();
-        spans(offered).forEach((partition, span) -> {
+        Map<TopicPartition, Culprit.Span> accepted = spans(offered);
+        lastAccepted = accepted.isEmpty() ? lastAccepted : accepted;
+        accepted.forEach((partition, span) -> {
             progress.accept(partition, span.last());
             progress.deliver(partition, span.last() + 1);
         });
@@ -75,8 +83,30 @@ final class SinkBatch {
         return suspected && !records.isEmpty();
     }
 
-    static Culprit culprit(List<SinkRecord> records) {
-        return Culprits.of(spans(records));
+    /** Whether a put that has just returned shows that suspected records get written. One that buffers shows that only in the next call. */
+    boolean provesWriting() {
+        return isSuspected() && (!buffers || hasAcceptedSuspect);
+    }
+
+    /**
+     * What a put of these records has failed on. With a buffer, that may be any record since the last flush. The next run knows
+     * the failure again by the last two calls alone, because it offers those records one by one.
+     */
+    Optional<Culprit> culprit(List<SinkRecord> offered, SinkProgress<TopicPartition> progress) {
+        Map<TopicPartition, Culprit.Span> range = spans(offered);
+        List<Culprit.Span> recent = new ArrayList<>(range.values());
+        if (buffers) {
+            Map<TopicPartition, Long> delivered = progress.delivered();
+            progress.firstUnflushed().forEach((partition, first) -> {
+                Culprit.Span given = range.get(partition);
+                long last = given == null ? delivered.getOrDefault(partition, first + 1) - 1 : given.last();
+                range.put(partition, new Culprit.Span(partition, first, last));
+                Optional.ofNullable(lastAccepted.get(partition)).ifPresent(recent::add);
+            });
+        }
+        return range.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Culprit(Culprits.of(range).text(), recent));
     }
 
     /** The records of one partition follow each other. */

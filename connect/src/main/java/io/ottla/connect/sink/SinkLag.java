@@ -1,5 +1,6 @@
 package io.ottla.connect.sink;
 
+import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskScope;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,11 +14,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * Measures the records that a sink's consumer has yet to fetch.
+ * Measures the records that a sink's consumer has yet to fetch, up to the high watermark.
  *
  * @param asker asks for end offsets
+ * @param committedOnly whether the consumer itself knows only the last stable offsets
  */
-record SinkLag(Consumer<byte[], byte[]> consumer, Consumer<byte[], byte[]> asker) {
+record SinkLag(
+        Consumer<byte[], byte[]> consumer,
+        Consumer<byte[], byte[]> asker,
+        boolean committedOnly,
+        OpenTransactions transactions) {
     static final long UNKNOWN = -1;
 
     /** Unknown, because a partition has no leader. */
@@ -32,17 +38,20 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Consumer<byte[], byte[]> asker
     /** A request for end offsets waits behind the pending fetch. Where that can take long, a second consumer asks, which never fetches. */
     static SinkLag of(TaskScope scope, Consumer<byte[], byte[]> consumer, Map<String, String> settings) {
         String fetchWaitMs = settings.get("fetch.max.wait.ms");
-        if (fetchWaitMs == null || Long.parseLong(fetchWaitMs.strip()) <= SHORT_FETCH_MS) {
-            return new SinkLag(consumer, consumer);
+        boolean committedOnly =
+                settings.getOrDefault("isolation.level", "").strip().equalsIgnoreCase("read_committed");
+        if (!committedOnly && (fetchWaitMs == null || Long.parseLong(fetchWaitMs.strip()) <= SHORT_FETCH_MS)) {
+            return new SinkLag(consumer, consumer, false, new OpenTransactions());
         }
         Map<String, String> own = new HashMap<>(settings);
         own.keySet().removeIf(name -> name.startsWith("group.") || name.equals("interceptor.classes"));
         own.put("enable.auto.commit", "false");
+        own.put("isolation.level", "read_uncommitted");
         own.put("client.id", settings.get("client.id") + "-lag");
         Consumer<byte[], byte[]> asker =
                 scope.connector().environment().clients().consumer(own);
         scope.control().atEnd(() -> asker.close(CloseOptions.timeout(Duration.ZERO)));
-        return new SinkLag(consumer, asker);
+        return new SinkLag(consumer, asker, committedOnly, new OpenTransactions());
     }
 
     /**
@@ -57,7 +66,9 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Consumer<byte[], byte[]> asker
                     .anyMatch(topic -> lacksLeader(topic, partitions))) {
                 return LEADERLESS;
             }
-            Map<TopicPartition, Long> ends = asker.endOffsets(arriving ? consumer.paused() : partitions, TIMEOUT);
+            Map<TopicPartition, Long> ends =
+                    asker.endOffsets(arriving && !committedOnly ? consumer.paused() : partitions, TIMEOUT);
+            Map<TopicPartition, Long> withheld = new HashMap<>();
             long total = 0;
             for (TopicPartition partition : partitions) {
                 Long end = ends.get(partition);
@@ -68,7 +79,11 @@ record SinkLag(Consumer<byte[], byte[]> consumer, Consumer<byte[], byte[]> asker
                     return UNKNOWN;
                 }
                 total += lag;
+                if (committedOnly && lag > 0 && consumer.currentLag(partition).orElse(UNKNOWN) == 0) {
+                    withheld.put(partition, consumer.position(partition, TIMEOUT));
+                }
             }
+            transactions.waitsAt(withheld, PluginTimer.nowMs());
             return total;
         } catch (TimeoutException unreachable) {
             return UNKNOWN;

@@ -49,7 +49,7 @@ public final class SinkLoop {
     private long delayMs = POLL_MS;
     private boolean arriving;
     private boolean caughtUp;
-    private boolean leaderless;
+    private boolean partlyBlocked;
     /** Creates the task, its plugins and its consumer. */
     public SinkLoop(TaskScope scope) {
         this.scope = scope;
@@ -161,7 +161,7 @@ public final class SinkLoop {
         delayMs = accepted && partitions.batch().size() > 0 ? 0 : context.takeDelayMs();
         if (accepted && hasRecords) {
             // The partitions that flow must not hide one that cannot.
-            if (!leaderless) {
+            if (!partlyBlocked) {
                 scope.pulse().step();
             }
             commitEarly();
@@ -215,7 +215,11 @@ public final class SinkLoop {
         Set<TopicPartition> assigned = context.assignment();
         scope.meter().set(TaskMeter.Measure.PARTITIONS, assigned.size());
         long unfetched = partitions.hasShare() ? lags.measure(assigned, arriving) : SinkLag.UNKNOWN;
-        leaderless = unfetched == SinkLag.LEADERLESS;
+        long nowMs = PluginTimer.nowMs();
+        partlyBlocked = unfetched == SinkLag.LEADERLESS
+                || lags.transactions()
+                        .since(nowMs - scope.connector().stallMs() / 2)
+                        .isPresent();
         long lag =
                 unfetched < 0 ? SinkLag.UNKNOWN : unfetched + partitions.batch().size();
         scope.meter().lag(lag);
@@ -229,7 +233,7 @@ public final class SinkLoop {
             scope.pulse()
                     .waitsFor(
                             context.paused.isEmpty()
-                                    ? "it has lag, but gets no records"
+                                    ? lags.transactions().since(nowMs).orElse("it has lag, but gets no records")
                                     : "the plugin has paused its partitions");
         }
     }

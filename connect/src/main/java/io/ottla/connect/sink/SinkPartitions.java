@@ -55,8 +55,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         this.context = context;
         this.errors = errors;
         this.consumer = consumer;
-        batch = new SinkBatch(scope.memory().suspect());
         buffers = mayBuffer(task);
+        batch = new SinkBatch(scope.memory().suspect(), buffers);
     }
 
     /** A task with neither its own flush nor its own preCommit has written whatever put has accepted. */
@@ -93,15 +93,15 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         try {
             callTask("put", () -> task.put(new ArrayList<>(offered)));
         } catch (Throwable e) {
-            if (!offered.isEmpty() && !(e instanceof RetriableException)) {
-                scope.memory().blame(SinkBatch.culprit(offered));
+            if (!(e instanceof RetriableException)) {
+                batch.culprit(offered, progress).ifPresent(scope.memory()::blame);
             }
             throw e;
         }
         errors.check();
         scope.meter().add(TaskMeter.Measure.BATCH_MS, PluginTimer.nowMs() - began);
         scope.meter().add(TaskMeter.Measure.DELIVERED, offered.size());
-        if (batch.isSuspected()) {
+        if (batch.provesWriting()) {
             scope.memory().wrote();
         }
         batch.accept(offered, progress);
@@ -167,7 +167,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
                             () -> flushed.putAll(requireNonNullElse(
                                     task.preCommit(offered), Map.<TopicPartition, OffsetAndMetadata>of())));
             hasFlushed = true;
-            if (flushed.isEmpty()) {
+            if (flushed.isEmpty() || (!progress.isCommitted() && hasNothingNew(flushed))) {
                 // The plugin keeps its own offsets, or is filling a file. Ours are meant to stand still.
                 scope.pulse().commitStep();
             }
@@ -191,6 +191,12 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         if (!flushed.isEmpty() && !scope.control().isAbandoned()) {
             write(flushed, closing, began);
         }
+    }
+
+    private boolean hasNothingNew(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return offsets.entrySet().stream()
+                .allMatch(one -> one.getValue() == null
+                        || progress.isCommitted(one.getKey(), one.getValue().offset()));
     }
 
     private void write(Map<TopicPartition, OffsetAndMetadata> offsets, boolean wait, long began) {

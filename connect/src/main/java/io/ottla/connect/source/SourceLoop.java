@@ -155,6 +155,7 @@ public final class SourceLoop {
             return Optional.of(records);
         } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
             scope.meter().error(e);
+            scope.distrustRest();
             control.await(100);
             return Optional.empty();
         }

@@ -1,9 +1,8 @@
 package io.ottla.connect.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * One node's view of the placement topic, and the records that it writes to it. The last owner record of a unit
@@ -22,6 +21,7 @@ public final class Placement {
     private static final String NODE = "node-";
     private static final String OWNER = "owner-";
     private static final String RESTART = "restart-";
+    private static final String LACKS = "lacks";
     /** A node that has just started listens for this long before it places anything. */
     private static final int LISTENING_ROUNDS = 4;
 
@@ -30,7 +30,14 @@ public final class Placement {
     private final Map<Unit, Owner> owners = new LinkedHashMap<>();
     private final Map<Unit, Long> restarts = new HashMap<>();
     private final Map<String, GenerationGate.Outlook> outlooks = new HashMap<>();
-    private List<String> previousNodes = List.of();
+
+    /** The connectors that each node cannot run. Nodes of earlier releases name none. */
+    private final Map<String, Set<String>> lacks = new HashMap<>();
+
+    /** The same for the nodes that took part in the last round. */
+    private Map<String, Set<String>> previousLacks = Map.of();
+
+    private long lastUse = -1;
 
     /** If the two nodes differ, the first stops the unit and then hands it to the second. The first has owned it since {@code firstEpoch}. */
     private record Owner(String node, String next, long epoch, long firstEpoch) {}
@@ -46,9 +53,29 @@ public final class Placement {
         return new Entry(NODE + self, ConnectJson.object());
     }
 
-    /** The same with this node's outlook. */
-    public Entry heartbeat(GenerationGate.Outlook outlook) {
-        return new Entry(NODE + self, ConnectJson.tree(outlook));
+    /** The same with this node's outlook, and the connectors that it cannot run. */
+    public Entry heartbeat(GenerationGate.Outlook outlook, Set<String> lacking) {
+        ObjectNode value = (ObjectNode) ConnectJson.tree(outlook);
+        return new Entry(NODE + self, lacking.isEmpty() ? value : value.set(LACKS, ConnectJson.tree(lacking)));
+    }
+
+    /** An operator's word that the connectors of a {@link Standby} may start. */
+    public static Entry start() {
+        return new Entry("started", ConnectJson.object());
+    }
+
+    /** The offset of the last record that shows that connectors run or may run; -1 without one. */
+    synchronized long lastUse() {
+        return lastUse;
+    }
+
+    /** Whether another live node can run this connector. */
+    public synchronized boolean runsElsewhere(String connector) {
+        return liveness.active().stream().anyMatch(node -> !node.equals(self) && canRun(node, connector));
+    }
+
+    private boolean canRun(String node, String connector) {
+        return !lacks.getOrDefault(node, Set.of()).contains(connector);
     }
 
     /** The outlooks of the other live nodes. Nodes of 0.1.0 send none. */
@@ -78,7 +105,9 @@ public final class Placement {
     public synchronized void apply(long offset, Entry entry) {
         String key = entry.key();
         JsonNode value = entry.value();
+        lastUse = value == null || key.startsWith(RESTART) ? lastUse : offset;
         if (key.startsWith(NODE) && value == null) {
+            lacks.remove(key.substring(NODE.length()));
             liveness.left(key.substring(NODE.length()));
             outlooks.remove(key.substring(NODE.length()));
         } else if (key.startsWith(NODE) && value != null) {
@@ -152,7 +181,8 @@ public final class Placement {
                 place(units.stream().filter(unit -> !unit.hasTask()).toList(), nodes, entries);
                 removeObsolete(new HashSet<>(units), entries);
             }
-            previousNodes = nodes;
+            previousLacks =
+                    nodes.stream().collect(Collectors.toMap(node -> node, node -> lacks.getOrDefault(node, Set.of())));
         }
         return entries;
     }
@@ -171,12 +201,18 @@ public final class Placement {
     private void heard(String node, JsonNode heartbeat) {
         liveness.heard(node);
         outlooks.remove(node);
+        lacks.put(node, names(heartbeat.path(LACKS)));
         if (heartbeat.has("newest")) {
-            Set<String> ending = new HashSet<>();
-            heartbeat.path("ending").forEach(name -> ending.add(name.asText()));
             outlooks.put(
-                    node, new GenerationGate.Outlook(heartbeat.path("newest").asLong(), ending));
+                    node,
+                    new GenerationGate.Outlook(heartbeat.path("newest").asLong(), names(heartbeat.path("ending"))));
         }
+    }
+
+    private static Set<String> names(JsonNode list) {
+        Set<String> names = new HashSet<>();
+        list.forEach(name -> names.add(name.asText()));
+        return names;
     }
 
     private void setOwner(Unit unit, String node, String next, long offset) {
@@ -188,50 +224,24 @@ public final class Placement {
 
     private void place(List<Unit> units, List<String> nodes, List<Entry> entries) {
         List<String> shared = liveness.live().stream().filter(this::mayBeShared).toList();
-        Map<String, Integer> load = new HashMap<>();
-        Map<Unit, String> settled = new LinkedHashMap<>();
-        List<Unit> orphans = new ArrayList<>();
-        Map<Unit, String> misplaced = new LinkedHashMap<>();
+        Spread spread = new Spread(nodes, this::canRun);
         for (Unit unit : units) {
             Owner owner = owners.get(unit);
             if (owner == null || !liveness.isLive(owner.node())) {
-                orphans.add(unit);
-            } else if (shared.contains(owner.next())) {
-                misplaced.put(unit, owner.node());
+                spread.orphan(unit);
+            } else if (shared.contains(owner.next()) || spread.hasBetterThan(owner.next(), unit)) {
+                spread.misplaced(unit, owner.node());
             } else {
-                load.merge(owner.next(), 1, Integer::sum);
-                if (owner.node().equals(owner.next())) {
-                    settled.put(unit, owner.node());
-                }
+                spread.owned(unit, owner.node(), owner.next());
             }
         }
-        Comparator<String> byLoad = Comparator.comparingInt(node -> load.getOrDefault(node, 0));
-        Supplier<String> emptiest = () -> {
-            String node = Collections.min(nodes, byLoad);
-            load.merge(node, 1, Integer::sum);
-            return node;
-        };
-        for (Unit unit : orphans) {
-            String node = emptiest.get();
-            entries.add(assign(unit, node, node));
-        }
-        misplaced.forEach((unit, from) -> entries.add(assign(unit, from, emptiest.get())));
-        // Otherwise a running unit moves only to a node that has just joined.
-        List<String> joined =
-                nodes.stream().filter(node -> !previousNodes.contains(node)).toList();
-        while (!joined.isEmpty() && !settled.isEmpty()) {
-            Map.Entry<Unit, String> busiest =
-                    Collections.max(settled.entrySet(), Map.Entry.<Unit, String>comparingByValue(byLoad));
-            String from = busiest.getValue();
-            String to = Collections.min(joined, byLoad);
-            if (load.getOrDefault(from, 0) - load.getOrDefault(to, 0) <= 1) {
-                return;
-            }
-            load.merge(from, -1, Integer::sum);
-            load.merge(to, 1, Integer::sum);
-            entries.add(assign(busiest.getKey(), from, to));
-            settled.remove(busiest.getKey());
-        }
+        spread.moves(this::isNewTo).forEach(move -> entries.add(assign(move.unit(), move.from(), move.to())));
+    }
+
+    /** Whether the node has just joined, or has just become able to run the connector. */
+    private boolean isNewTo(String node, String connector) {
+        Set<String> before = previousLacks.get(node);
+        return before == null || before.contains(connector);
     }
 
     private void removeObsolete(Set<Unit> units, List<Entry> entries) {

@@ -19,6 +19,7 @@ public final class StatusBoard {
     private final StatusState topic;
     private final Placement placement;
     private final Map<Unit, UnitWatch> watches = new HashMap<>();
+    private final Map<String, Long> ownLimits = new HashMap<>();
     private volatile Map<Unit, StatusState.Stored> judged = Map.of();
 
     /** What this node's worker says about a unit. */
@@ -30,6 +31,12 @@ public final class StatusBoard {
         this.limitMs = limitMs;
         this.topic = topic;
         this.placement = placement;
+    }
+
+    /** Takes the limits of the connectors that have their own. */
+    public synchronized void limit(List<StoredConnector> connectors) {
+        ownLimits.clear();
+        connectors.forEach(connector -> connector.stallMs().ifPresent(own -> ownLimits.put(connector.name(), own)));
     }
 
     /**
@@ -65,7 +72,9 @@ public final class StatusBoard {
                     unit,
                     new StatusState.Stored(
                             owner.orElse(""),
-                            watch.stall(nowMs, limitMs).map(status::with).orElse(status)));
+                            watch.stall(nowMs, ownLimits.getOrDefault(unit.connector(), limitMs))
+                                    .map(status::with)
+                                    .orElse(status)));
         }
         judged = next;
     }

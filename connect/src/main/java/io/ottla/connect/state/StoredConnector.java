@@ -2,6 +2,7 @@ package io.ottla.connect.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
  */
 public record StoredConnector(
         String name, Map<String, String> config, long version, Target target, Tasks tasks, Fencing fencing) {
+    /** The setting with the time without progress after which the connector's units are stalled. */
+    public static final String STALL_MS = "ottla.stall.ms";
+
     /** One generation of tasks: the offset of its commit, and the connector's configuration at that offset. */
     public record Tasks(long version, Map<String, String> connectorConfig, List<Map<String, String>> configs) {
         static final Tasks NONE = new Tasks(-1, Map.of(), List.of());
@@ -21,6 +25,14 @@ public record StoredConnector(
     /** The last task count record. */
     public record Fencing(long version, int taskCount) {
         static final Fencing NONE = new Fencing(-1, 0);
+    }
+
+    /** The connector's own limit for stalls. */
+    Optional<Long> stallMs() {
+        return Optional.ofNullable(config.get(STALL_MS))
+                .map(String::strip)
+                .filter(digits -> digits.matches("\\d{1,15}"))
+                .map(Long::valueOf);
     }
 
     /** The tasks that ought to exist. */

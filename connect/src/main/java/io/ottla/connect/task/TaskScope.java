@@ -21,11 +21,11 @@ public final class TaskScope {
     private final RunControl control;
     private final TaskMemory memory;
     private final TaskMeter meter;
-    private final long trustedFromMs;
     private final TaskListener listener;
     private final Set<String> topics = new HashSet<>();
     private Announced announced = Announced.NOTHING;
     private long checkedMs;
+    private long trustedFromMs = PluginTimer.nowMs();
 
     private enum Announced {
         NOTHING,
@@ -44,10 +44,12 @@ public final class TaskScope {
         this.control = control;
         this.memory = memory;
         meter = memory.meter();
-        trustedFromMs = PluginTimer.nowMs()
-                + (control.isRetry() ? connector.environment().settings().stallMs() / 2 : 0);
         this.listener = listener;
+        if (control.isRetry()) {
+            distrustRest();
+        }
     }
+
     /** The task. */
     public TaskSpec spec() {
         return spec;
@@ -74,7 +76,12 @@ public final class TaskScope {
         return meter.pulse();
     }
 
-    /** Whether having nothing to do counts as progress. After a failure it does so only once the run has lasted. */
+    /** The plugin has met an error. Until its next try it may look idle, as Debezium does while its database is down. */
+    public void distrustRest() {
+        trustedFromMs = PluginTimer.nowMs() + connector.stallMs() / 2;
+    }
+
+    /** Whether having nothing to do counts as progress. It does so only while the last error is half a stall limit ago. */
     public boolean mayRest() {
         return PluginTimer.nowMs() >= trustedFromMs;
     }

@@ -3,11 +3,13 @@ package io.ottla.connect.worker;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.Leases;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +23,7 @@ public final class WorkerMain {
 
     private final Pipe node;
     private final Leases leases = new Leases();
+    private final NodeSilence silence = new NodeSilence();
     private final Set<Unit> crashed = ConcurrentHashMap.newKeySet();
     private @Nullable Started started;
     private boolean stopRequested;
@@ -66,6 +69,7 @@ public final class WorkerMain {
     }
 
     private void receive(PipeMessage message, MemoryGuard memory) {
+        silence.heard();
         if (message instanceof Message.Start settings) {
             try {
                 started = start(settings, memory);
@@ -77,6 +81,7 @@ public final class WorkerMain {
             crashed.addAll(previous.units());
         } else if (message instanceof PipeMessage.Stop) {
             stopRequested = true;
+            silence.runs(List.of());
             leases.keepUntilExit(Threads.nowMs());
         } else if (started != null && message instanceof Message.Lease lease) {
             leases.renew(Threads.nowMs() + lease.durationMs(), lease.lost());
@@ -87,6 +92,7 @@ public final class WorkerMain {
             started.invocations().submit(request);
         } else if (started != null && message instanceof Message.Assign assign) {
             started.system().tell(new Supervisor.Assign(assign.assignments()));
+            silence.runs(assign.assignments().stream().map(Assignment::unit).toList());
             assign.logLevels().forEach(WorkerMain::setLevel);
         }
     }
@@ -104,7 +110,19 @@ public final class WorkerMain {
         Started worker = new Started(system, new Invocations(host, node), settings.stopTimeoutMs());
         // Ctrl-C reaches this process together with the node. Tasks still commit their offsets.
         Runtime.getRuntime().addShutdownHook(Threads.daemon("connect-shutdown", worker::stop));
+        Threads.daemon("connect-silence", () -> exitAfterSilence(worker)).start();
         return worker;
+    }
+
+    private void exitAfterSilence(Started worker) {
+        List<Unit> lost = List.of();
+        while (lost.isEmpty()) {
+            Threads.pause(1_000);
+            lost = silence.tick();
+        }
+        worker.system().tell(new Supervisor.Abandon(lost));
+        worker.stop();
+        Runtime.getRuntime().halt(Message.Lease.SILENCE_EXIT_CODE);
     }
 
     private void send(Message message) {

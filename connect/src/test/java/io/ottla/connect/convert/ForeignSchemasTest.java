@@ -39,18 +39,22 @@ class ForeignSchemasTest {
             new HashMap<>(Map.of("schema.registry.url", "mock://" + UUID.randomUUID()));
 
     @Test
-    void avroKeepsDifferentJsonUnionsApart() throws IOException {
+    void avroAndProtobufKeepDifferentJsonUnionsApart() throws IOException {
         ObjectMapper mapper = new ObjectMapper();
         JsonRecord unions = new JsonRecord(mapper.readTree("""
                 {"type": "object", "properties": {
                   "a": {"oneOf": [{"type": "string"}, {"type": "integer"}]},
                   "b": {"oneOf": [{"type": "boolean"}, {"type": "string"}]}}}"""), mapper.valueToTree(Map.of("a", 7, "b", "x")));
         Struct read = read(configured(new JsonSchemaConverter()), write(new JsonSchemaSerializer<>(), unions));
-        settings.put("scrub.invalid.names", "true");
-        Converter avro = configured(new AvroConverter());
-        Struct copy = read(avro, avro.fromConnectData("copy", read.schema(), read));
-        assertThat(copy.getStruct("a").toString()).endsWith("=7}");
-        assertThat(copy.getStruct("b").toString()).endsWith("=x}");
+        for (Converter converter : List.of(configured(new AvroConverter()), configured(new ProtobufConverter()))) {
+            String topic = converter.getClass().getSimpleName();
+            Struct copy = (Struct) converter
+                    .toConnectData(topic, converter.fromConnectData(topic, read.schema(), read))
+                    .value();
+
+            assertThat(copy.getStruct("a").toString()).endsWith("=7}");
+            assertThat(copy.getStruct("b").toString()).endsWith("=x}");
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.connect.state.Standby;
 import io.ottla.web.peer.NodeKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,14 @@ class ConnectNodeTest {
     @Test
     void topicsAloneDoNotActivateConnect() {
         var host = new ConnectNode.Host(
-                "cluster", 1, () -> "", true, topic -> true, ClusterClients.anonymous(""), NodeKey::random);
+                "cluster",
+                1,
+                () -> "",
+                true,
+                topic -> true,
+                topics -> Standby.NONE,
+                ClusterClients.anonymous(""),
+                NodeKey::random);
         try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();

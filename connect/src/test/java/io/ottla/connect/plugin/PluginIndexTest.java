@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.objectweb.asm.ClassWriter;
@@ -115,6 +117,27 @@ class PluginIndexTest {
         try (var jar = new JarOutputStream(Files.newOutputStream(file))) {
             jar.putNextEntry(new JarEntry("a/Library.class"));
             jar.write(type.toByteArray());
+        }
+    }
+
+    @Test
+    void pluginsFindTheJdksServicesAndTheXmlApisAndNothingElseOfTheNode() throws Exception {
+        try (SharedJars shared = new SharedJars(List.of())) {
+            ClassLoader plugins = shared.forPlugins();
+
+            assertThat(ServiceLoader.load(RandomGenerator.class, plugins).stream()
+                            .map(found -> found.type().getSimpleName()))
+                    .contains("L32X64MixRandom");
+            for (String api : List.of(
+                    "javax.xml.bind.DatatypeConverter",
+                    "jakarta.xml.bind.DatatypeConverter",
+                    "javax.activation.DataSource")) {
+                assertThat(plugins.loadClass(api).getName()).isEqualTo(api);
+            }
+            assertThatThrownBy(() -> plugins.loadClass("akka.actor.ActorRef"))
+                    .isInstanceOf(ClassNotFoundException.class);
+            assertThat(plugins.getResource("reference.conf")).isNull();
+            assertThat(plugins.getResources("reference.conf").hasMoreElements()).isFalse();
         }
     }
 }

@@ -45,7 +45,7 @@ class GenerationGateTest {
     }
 
     private void hear(GenerationGate.Outlook outlook) {
-        self.apply(0, other.heartbeat(outlook));
+        self.apply(0, other.heartbeat(outlook, Set.of()));
     }
 
     private boolean admits(long generation, Set<Unit> running, long nowMs) {

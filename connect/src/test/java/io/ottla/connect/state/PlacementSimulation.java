@@ -22,6 +22,7 @@ class PlacementSimulation {
         final Placement view;
         List<Entry> unsent = List.of();
         Set<Unit> running = Set.of();
+        Set<String> lacking = Set.of();
         int position;
 
         Node(String name) {
@@ -36,7 +37,7 @@ class PlacementSimulation {
 
         void step() {
             log.addAll(unsent);
-            log.add(view.heartbeat());
+            log.add(view.heartbeat(new GenerationGate.Outlook(0, Set.of()), lacking));
             read();
             unsent = view.round(units, running);
             running =
@@ -94,6 +95,31 @@ class PlacementSimulation {
             assertThat(running(nodes)).doesNotHaveDuplicates();
         }
         assertThat(nodes.get(1).running).hasSize(4);
+    }
+
+    @Test
+    void aNodeGetsOnlyWhatItCanRunUnlessNoNodeCan() {
+        Node a = new Node("a");
+        Node b = new Node("b");
+        b.lacking = Set.of("c", "nowhere");
+        a.lacking = Set.of("nowhere");
+        run(List.of(a), 10);
+        List<Optional<Long>> epochs = units.stream().map(a.view::epoch).toList();
+
+        run(List.of(a, b), 10);
+        assertThat(units.stream().map(a.view::epoch))
+                .as("the join moves nothing")
+                .isEqualTo(epochs);
+
+        units.add(new Unit("nowhere", 0));
+        b.lacking = Set.of("nowhere");
+        run(List.of(a, b), 10);
+        assertThat(b.running).hasSize(5);
+
+        a.lacking = Set.of("c", "nowhere");
+        run(List.of(a, b), 10);
+        assertThat(a.running).noneMatch(unit -> unit.connector().equals("c"));
+        assertThat(running(List.of(a, b))).containsExactlyInAnyOrderElementsOf(units);
     }
 
     /** A node whose name is an address acts as 0.2.0 does. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.connect.definition.ClientFactory;
 import io.ottla.connect.task.TaskListener;
+import io.ottla.connect.task.TaskMemory;
 import io.ottla.connect.task.TaskReport;
 import io.ottla.connect.task.TaskSpec;
 import java.lang.reflect.Proxy;
@@ -80,6 +81,8 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     private int pausedPolls;
     private Runnable withoutLease = () -> {};
     private BooleanSupplier arrived = () -> true;
+    private java.util.function.Consumer<TaskRun> prepare = run -> {};
+    private java.util.function.Consumer<Map<String, String>> onConsumer = settings -> {};
     private TaskRun task;
 
     private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("earliest") {
@@ -156,6 +159,31 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     void failedPutCommitsNothing() {
         assertThatThrownBy(() -> run("'a'", "'fail'")).hasMessage("put failed");
         assertThat(commits).isEmpty();
+    }
+
+    /** Debezium's JDBC sink keeps an error, and throws it in the next call. */
+    @Test
+    void aFailureThatComesOneCallLateNamesAllRecordsSinceTheFlush() {
+        TaskMemory memory = new TaskMemory(3);
+        prepare = run -> ((HostedTask) run).remember(memory);
+
+        assertThatThrownBy(() -> run("'late'", "'a'")).hasMessage("the last put failed");
+
+        assertThat(memory.failed().record()).contains("topic t, partition 0, offsets 0 to 1");
+    }
+
+    @Test
+    void sinksOfTwoConnectClustersDoNotFenceEachOther() {
+        for (String cluster : List.of("ottla-connect", "old")) {
+            try (PluginHost host = new PluginHost(Map.of("group.id", cluster), this)) {
+                TaskRun run =
+                        host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
+                onConsumer = settings -> {
+                    throw new IllegalStateException(settings.get("group.instance.id"));
+                };
+                assertThatThrownBy(run::run).hasMessage(cluster.equals("old") ? "connector-c_old-0" : "connector-c-0");
+            }
+        }
     }
 
     @Test
@@ -250,6 +278,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
         try (PluginHost host = new PluginHost(Map.of(), this)) {
             task = host.task(new TaskSpec("c", 0, config, Map.of("task.class", DemoTask.class.getName())), this);
             abandon = task::abandon;
+            prepare.accept(task);
             consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
             consumer.updateEndOffsets(Map.of(PARTITION, (long) values.length));
             consumer.schedulePollTask(() -> {
@@ -274,7 +303,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
     private void stopAfterAPut(TaskRun task) {
         consumer.schedulePollTask(() -> {
-            if (ACCEPTED.get().isEmpty()) {
+            if (ACCEPTED.get().isEmpty() || ACCEPTED.get().contains("late")) {
                 pausedPolls += consumer.paused().size();
                 stopAfterAPut(task);
             } else {
@@ -285,6 +314,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
     @Override
     public Consumer<byte[], byte[]> consumer(Map<String, String> settings) {
+        onConsumer.accept(settings);
         return settings.containsKey("group.id") ? consumer : asker;
     }
 
@@ -368,6 +398,9 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
         @Override
         public void put(Collection<SinkRecord> records) {
+            if (ACCEPTED.get().contains("late")) {
+                throw new ConnectException("the last put failed");
+            }
             for (SinkRecord record : records) {
                 if (record.value().equals("fail")) {
                     throw new ConnectException("put failed");

@@ -53,7 +53,7 @@ final class Postgres implements AutoCloseable {
                         "-l",
                         dir + "/log",
                         "-o",
-                        "-h 127.0.0.1 -k " + dir + " -c wal_level=logical -c fsync=off")
+                        "-h 127.0.0.1 -k " + dir + " -c wal_level=logical -c max_prepared_transactions=1 -c fsync=off")
                 .output();
     }
 

@@ -62,6 +62,7 @@ final class ScriptedConnector {
             }
         } else {
             set("available-" + (fed + count));
+            var unused = dir.resolve("available-" + (fed - 10)).toFile().delete();
         }
         fed += count;
     }
@@ -124,5 +125,9 @@ final class ScriptedConnector {
                 .boxed()
                 .flatMap(partition -> IntStream.range(from, to).mapToObj(at -> partition + ":" + at))
                 .toList();
+    }
+
+    long bytesOf(String file) {
+        return dir.resolve(file).toFile().length();
     }
 }

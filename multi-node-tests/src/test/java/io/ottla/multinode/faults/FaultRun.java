@@ -29,6 +29,10 @@ final class FaultRun {
 
     static void run(Plan plan, boolean secured) {
         try (Stage stage = new Stage(plan.nodes())) {
+            if (plan.chapters().stream().anyMatch(chapter -> chapter.loads().contains(Loads.PIPELINE))) {
+                Assumptions.assumeFalse(secured, "the pipeline has no secured form");
+                stage.makeUnequal();
+            }
             stage.start(plan.chapters().stream().anyMatch(Plan.Chapter::needsStore), secured);
             FaultRun run = new FaultRun(plan, stage, secured);
             run.playAll();

@@ -1,5 +1,6 @@
 package io.ottla.multinode.faults;
 
+import io.ottla.multinode.connect.PipelineLoad;
 import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.QueueWorkload;
 import io.ottla.multinode.workload.Workload;
@@ -11,7 +12,8 @@ enum Loads {
     RECORDS((stage, topic) ->
             Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage))),
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage))),
-    QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap()));
+    QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap())),
+    PIPELINE((stage, topic) -> new PipelineLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap()));
 
     private static final int RECORDS_PER_SECOND = 200;
 

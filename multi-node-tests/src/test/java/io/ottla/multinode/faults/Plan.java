@@ -29,6 +29,10 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     private static final String ACTS_ON_PARTS = Form.of(
             "power-off-all",
             "kill,roll,pause,replace-disk,kill@controller,kill-all,power-off-all,stop-store,cut-store,elect-uncleanly");
+    private static final String ACTS_ON_PIPELINE = Form.of(
+            "kill@controller",
+            "kill,roll,pause,cut-off,kill@controller,hang-data,replace-disk,cut-pair,pause-all,kill-all");
+
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */
@@ -72,6 +76,17 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
                 + acts.map(" ACTS="::concat).orElse("")
                 + loads.map(" LOADS="::concat).orElse("");
         return new Plan(nodes, List.copyOf(chapters), command);
+    }
+
+    /** The run of Connect and Mirror, whose nodes differ from those of {@link #of}. Empty if the properties choose what to run. */
+    static Optional<Plan> ofPipeline(Properties given) {
+        if (Stream.of("ottla.acts", "ottla.crash.rounds", "ottla.loads").anyMatch(given::containsKey)) {
+            return Optional.empty();
+        }
+        Properties chosen = new Properties(given);
+        chosen.setProperty("ottla.acts", ACTS_ON_PIPELINE);
+        chosen.setProperty("ottla.loads", Loads.PIPELINE.toString());
+        return Optional.of(of(chosen));
     }
 
     /** The rounds of a list such as {@code move-all,pause@controller+slow-disk}, in its order and then from its start again. */

@@ -1,12 +1,15 @@
 package io.ottla.multinode.faults;
 
+import io.ottla.multinode.connect.UnequalNodes;
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.FaultyDisk;
 import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.FreePorts;
+import io.ottla.multinode.harness.NodeAddresses;
 import io.ottla.multinode.harness.NodeNetwork;
 import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.Place;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.Site;
 import io.ottla.multinode.harness.TlsPorts;
@@ -41,6 +44,7 @@ final class Stage implements AutoCloseable {
     private final List<Site> sites;
     private final Deque<Site> vacant;
     private Optional<S3Server> store = Optional.empty();
+    private Optional<UnequalNodes> unequal = Optional.empty();
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
 
     /** Prepares for so many nodes. */
@@ -64,6 +68,21 @@ final class Stage implements AutoCloseable {
         }
     }
 
+    /** Before the start: gives the nodes other roles and plugins, and starts a second cluster on the test's own host. */
+    void makeUnequal() {
+        NodeAddresses free = Site.free().addresses();
+        String host = network.map(own -> own.host(NodeNetwork.TEST_HOST)).orElse("127.0.0.1");
+        Place place = new Place(new NodeAddresses(free.kafka().replace("127.0.0.1", host), free.http()), List.of());
+        String first = sites.subList(0, nodes.size()).stream()
+                .map(site -> site.addresses().kafka())
+                .collect(Collectors.joining(","));
+        unequal = Optional.of(new UnequalNodes(folder, place, first));
+    }
+
+    UnequalNodes unequalNodes() {
+        return unequal.orElseThrow();
+    }
+
     /** Starts the nodes, with a store for tiered topics or with {@link Security} if asked. */
     void start(boolean tiered, boolean secured) {
         NodeSettings settings = NodeSettings.named("node")
@@ -85,13 +104,16 @@ final class Stage implements AutoCloseable {
         }
         Security security = new Security(folder, sites);
         cluster = Optional.of(ClusterOfProcesses.start(
-                sites.subList(0, nodes.size()),
-                secured ? security.secure(settings) : settings,
-                (node, same) -> (disks.isPresent() ? disk(node).under(same) : same).with("broker.rack", rack(node))));
+                sites.subList(0, nodes.size()), secured ? security.secure(settings) : settings, this::settingsOf));
         if (secured) {
             lacks.add(Act.Need.PLAINTEXT);
             security.admitClients(cluster());
         }
+    }
+
+    private NodeSettings settingsOf(int node, NodeSettings same) {
+        NodeSettings own = (disks.isPresent() ? disk(node).under(same) : same).with("broker.rack", rack(node));
+        return unequal.map(nodes -> nodes.of(node, own)).orElse(own);
     }
 
     private S3Server startStore() {
@@ -170,6 +192,7 @@ final class Stage implements AutoCloseable {
     public void close() {
         cluster.ifPresent(ClusterOfProcesses::close);
         store.ifPresent(S3Server::close);
+        unequal.ifPresent(UnequalNodes::close);
         sites.forEach(site -> TlsPorts.use(site, Map.of()));
         network.ifPresent(NodeNetwork::close);
     }

@@ -2,6 +2,7 @@ package io.ottla.server.parts;
 
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MirrorImage;
+import io.ottla.actors.metadata.MirroredPartition;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.mirror.LinkDescriptions;
 import io.ottla.actors.mirror.LinkPolicy;
@@ -21,6 +22,9 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Shows a broker's links and mirrors to the parts of its node. */
 record BrokerMirrors(Broker broker) implements NodeMirrors {
+    /** An idle partition hears from its source every 2 s. */
+    private static final long SILENT_AFTER_MS = 5_000;
+
     @Override
     public Set<String> links() {
         return Links.names(broker.metadata().image());
@@ -75,6 +79,18 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
                 .orElse(0L);
     }
 
+    @Override
+    public long mirroredTo(String topic) {
+        return broker.metadata()
+                .image()
+                .topics()
+                .topic(topic)
+                .flatMap(TopicImage::mirror)
+                .flatMap(mirror -> mirror.partition(0).end())
+                .map(MirroredPartition.End::offset)
+                .orElse(0L);
+    }
+
     private Optional<NodeMirrors.Progress> progressOf(MirrorImage mirror, TopicPartition id) {
         PartitionHandle handle = broker.partitions().find(id);
         MirrorProgress progress = handle == null ? null : handle.mirrorProgress();
@@ -82,10 +98,11 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
             return Optional.empty();
         }
         MirrorState state = MirrorState.of(LinkDescriptions.state(mirror, id.partition()));
-        // A partition that does not copy does not hear of the source's end.
-        boolean known = state == MirrorState.MIRRORING && progress.lagRecords() >= 0;
         long behindMs =
                 progress.syncedAtMs() == 0 ? -1 : Math.max(0, broker.clock().millis() - progress.syncedAtMs());
+        boolean silent = progress.lagRecords() == 0 && behindMs > SILENT_AFTER_MS;
+        // A partition that does not copy does not hear of the source's end.
+        boolean known = state == MirrorState.MIRRORING && progress.lagRecords() >= 0 && !silent;
         return Optional.of(new NodeMirrors.Progress(
                 mirror.link(),
                 id.topic(),

@@ -50,6 +50,7 @@ final class ProtoText {
     private final Map<List<Object>, String> open = new HashMap<>();
 
     private int unnamed;
+    private int jsonUnions;
 
     ProtoText(Options options) {
         this.options = options;
@@ -74,6 +75,9 @@ final class ProtoText {
     }
 
     private String name(Schema schema) {
+        if (ConnectData.JSON_UNION.equals(schema.name())) {
+            return ++jsonUnions == 1 ? "OneOf" : "OneOf" + jsonUnions;
+        }
         return schema.name() == null
                 ? "ConnectDefault" + ++unnamed
                 : identifier(schema.name().substring(schema.name().lastIndexOf('.') + 1), options);

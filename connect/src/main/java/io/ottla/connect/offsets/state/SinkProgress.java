@@ -30,6 +30,20 @@ public final class SinkProgress<P> {
         return before != null && before != offset;
     }
 
+    /** Whether the group has this offset already. */
+    public boolean isCommitted(P partition, long offset) {
+        return committed.getOrDefault(partition, -1L) == offset;
+    }
+
+    /** The first offset that the task has not reported as flushed, in each partition where it has accepted that record. */
+    public Map<P, Long> firstUnflushed() {
+        Map<P, Long> first = new HashMap<>(flushed);
+        first.entrySet()
+                .removeIf(one -> accepted.getOrDefault(one.getKey(), -1L) < one.getValue()
+                        || delivered.getOrDefault(one.getKey(), 0L) <= one.getValue());
+        return first;
+    }
+
     /** Whether the committed offsets cover every record that the task has accepted. */
     public boolean isCommitted() {
         return accepted.entrySet().stream()

@@ -18,7 +18,7 @@ public final class ApiLoader extends ClassLoader {
     private static final Pattern VISIBLE = Pattern.compile("(org[./]apache[./]kafka(?![./]streams[./])|org[./]slf4j"
             + "|com[./]fasterxml[./]jackson[./](core|databind|annotation|datatype[./]jdk8|module[./]blackbird)"
             + "|com[./]github[./]luben[./]zstd|net[./]jpountz|org[./]xerial[./]snappy|org[./]jose4j"
-            + "|jakarta[./]ws[./]rs|org[./]apache[./]maven[./]artifact)[./].*"
+            + "|(javax|jakarta)[./](xml[./]bind|activation)|jakarta[./]ws[./]rs|org[./]apache[./]maven[./]artifact)[./].*"
             + "|kafka/kafka-version\\.properties"
             // The node names these classes in the settings of a task's clients.
             + "|io\\.ottla\\.(keys\\.ReloadingEngines|protocol\\.outbound\\.connection\\.ClusterEngines)");
@@ -29,17 +29,30 @@ public final class ApiLoader extends ClassLoader {
 
     private final ClassLoader node = ApiLoader.class.getClassLoader();
 
-    /** A parent for the class loaders of plugins. */
+    /**
+     * A parent for the class loaders of plugins. It never asks its own parent for a class or a resource. A service loader does, and
+     * finds there the JDK's providers that the platform loader lacks, such as those of {@code RandomGenerator}.
+     */
     public ApiLoader() {
-        super("connect-api", getPlatformClassLoader());
+        super("connect-api", getSystemClassLoader());
     }
 
     @Override
-    protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (!VISIBLE.matcher(name).matches()) {
-            throw new ClassNotFoundException(name);
-        }
-        return node.loadClass(name);
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        return (VISIBLE.matcher(name).matches() ? node : getPlatformClassLoader()).loadClass(name);
+    }
+
+    @Override
+    public @Nullable URL getResource(String name) {
+        URL ofJdk = getPlatformClassLoader().getResource(name);
+        return ofJdk == null ? findResource(name) : ofJdk;
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        List<URL> found = Collections.list(getPlatformClassLoader().getResources(name));
+        found.addAll(Collections.list(findResources(name)));
+        return Collections.enumeration(found);
     }
 
     @Override

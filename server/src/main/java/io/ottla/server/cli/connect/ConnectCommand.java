@@ -89,6 +89,17 @@ public final class ConnectCommand extends CommandGroup {
         change(connector, "PUT", "/stop", "stopping");
     }
 
+    @Command(name = "start", description = "Start the connectors that a link has copied, after its failover.")
+    void start(@Mixin ConnectOptions api) {
+        console.out()
+                .println(
+                        api.send("POST", "/connector-standby/start", "")
+                                        .path("started")
+                                        .asBoolean()
+                                ? "starting the connectors"
+                                : "no connector waits for a start");
+    }
+
     @Command(name = "delete", description = "Delete a connector and keep its offsets.")
     void delete(@Mixin Named connector) {
         change(connector, "DELETE", "", "deleted");

@@ -1,0 +1,37 @@
+package io.ottla.connect.node;
+
+import io.ottla.connect.definition.Component;
+import io.ottla.connect.definition.HostSettings;
+import io.ottla.connect.plugin.PluginInfo;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Judges whether this node can run a connector, without running any plugin. It may read the plugin folders. */
+record Abilities(InstalledPlugins plugins, HostSettings worker) {
+    private static final String REGISTRY = "schema.registry.url";
+
+    /** Whether the connector, its converters, transforms and predicates are installed, and its converters find a registry. */
+    boolean canRun(Map<String, String> config) {
+        return (hasReference(config.get("connector.class"), config.get("connector.plugin.version"))
+                        || plugins.connector(config).isPresent())
+                && Component.all(config, worker.values()).stream().allMatch(this::canRun);
+    }
+
+    private boolean canRun(Component component) {
+        String name = component.className();
+        if (name == null || hasReference(name, component.version())) {
+            return true;
+        }
+        Optional<PluginInfo> plugin = plugins.find(Set.of(component.kind()), name, component.version());
+        boolean hasRegistry =
+                component.settings().containsKey(REGISTRY) || worker.values().containsKey(REGISTRY);
+        return plugin.isPresent() && (hasRegistry || !plugin.get().isRegistryConverter());
+    }
+
+    /** Only a worker process can resolve a reference to a config provider. */
+    private static boolean hasReference(@Nullable String name, @Nullable String version) {
+        return (name + version).contains("${");
+    }
+}

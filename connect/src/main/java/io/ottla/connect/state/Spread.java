@@ -1,0 +1,91 @@
+package io.ottla.connect.state;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** One decision of where units go. A unit that no node can run still gets an owner, whose failure names the cause. */
+final class Spread {
+    private final List<String> nodes;
+    private final BiPredicate<String, String> canRun;
+    private final Map<String, Integer> load = new HashMap<>();
+    private final Comparator<String> byLoad = Comparator.comparingInt(this::load);
+    private final Map<Unit, Optional<String>> unplaced = new LinkedHashMap<>();
+    private final Map<Unit, String> settled = new LinkedHashMap<>();
+
+    /** If the two nodes differ, the first stops the unit and hands it to the second. */
+    record Move(Unit unit, String from, String to) {}
+
+    /** {@code canRun} takes a node and a connector. */
+    Spread(List<String> nodes, BiPredicate<String, String> canRun) {
+        this.nodes = nodes;
+        this.canRun = canRun;
+    }
+
+    /** Whether this node cannot run the unit, and another can. */
+    boolean hasBetterThan(String node, Unit unit) {
+        return !canRun.test(node, unit.connector()) && !able(unit).isEmpty();
+    }
+
+    void orphan(Unit unit) {
+        unplaced.put(unit, Optional.empty());
+    }
+
+    void misplaced(Unit unit, String owner) {
+        unplaced.put(unit, Optional.of(owner));
+    }
+
+    void owned(Unit unit, String owner, String next) {
+        load.merge(next, 1, Integer::sum);
+        if (owner.equals(next)) {
+            settled.put(unit, owner);
+        }
+    }
+
+    /** Places the units that need a node. A running unit moves only to a node that {@code isNewTo} its connector. */
+    List<Move> moves(BiPredicate<String, String> isNewTo) {
+        List<Move> moves = new ArrayList<>();
+        unplaced.forEach((unit, owner) -> {
+            List<String> able = able(unit);
+            String to = Collections.min(able.isEmpty() ? nodes : able, byLoad);
+            load.merge(to, 1, Integer::sum);
+            moves.add(new Move(unit, owner.orElse(to), to));
+        });
+        settled.keySet().removeIf(unit -> newcomer(unit, isNewTo).isEmpty());
+        while (!settled.isEmpty()) {
+            Unit unit = Collections.max(settled.entrySet(), Map.Entry.comparingByValue(byLoad))
+                    .getKey();
+            String from = settled.getOrDefault(unit, "");
+            String to = newcomer(unit, isNewTo).orElseThrow();
+            settled.remove(unit);
+            if (load(from) - load(to) > 1) {
+                load.merge(from, -1, Integer::sum);
+                load.merge(to, 1, Integer::sum);
+                moves.add(new Move(unit, from, to));
+            }
+        }
+        return moves;
+    }
+
+    private Optional<String> newcomer(Unit unit, BiPredicate<String, String> isNewTo) {
+        return able(unit).stream()
+                .filter(node -> isNewTo.test(node, unit.connector()))
+                .min(byLoad);
+    }
+
+    private List<String> able(Unit unit) {
+        return nodes.stream()
+                .filter(node -> canRun.test(node, unit.connector()))
+                .toList();
+    }
+
+    private int load(String node) {
+        return load.getOrDefault(node, 0);
+    }
+}

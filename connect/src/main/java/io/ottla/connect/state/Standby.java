@@ -1,0 +1,40 @@
+package io.ottla.connect.state;
+
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * What a link has to do with Connect's topics. Their connectors belong to another cluster, where they may still run. So they start
+ * here only when an operator says so.
+ *
+ * @param mirrored whether one of the topics is a read-only mirror
+ * @param failedOver whether one has been a mirror
+ * @param ownFrom the first offset of the placement topic that this cluster has written
+ */
+public record Standby(boolean mirrored, boolean failedOver, long ownFrom) {
+    /** No link has copied the topics. */
+    public static final Standby NONE = new Standby(false, false, 0);
+
+    /** Why Connect cannot start while the topics are mirrors. */
+    public static final String MIRRORED =
+            "Connect's topics are read-only mirrors; after their failover or promote, run 'ottla connect start'";
+
+    /** From the generations that the node's mirrors give to the topics. */
+    public static Standby of(Collection<Long> generations, long ownFrom) {
+        return new Standby(
+                generations.stream().anyMatch(generation -> generation > 0),
+                generations.stream().anyMatch(generation -> generation < 0),
+                ownFrom);
+    }
+
+    /** Why no connector may run. Running connectors write to the placement topic, and so does the operator's start. */
+    public Optional<String> obstacle(Placement placement) {
+        if (mirrored) {
+            return Optional.of(MIRRORED);
+        }
+        return failedOver && placement.lastUse() < ownFrom
+                ? Optional.of(
+                        "a link has copied the connectors from another cluster; stop them there, then run 'ottla connect start'")
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,80 @@
+package io.ottla.multinode.connect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.multinode.harness.NodeExtension;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.Ottla;
+import io.ottla.multinode.harness.OttlaProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster with the plugins, to which a link copies Connect's topics. */
+@Tag("system")
+@Tag("part:connect")
+class StandbyIT {
+    @RegisterExtension
+    static final NodeExtension EAST =
+            NodeExtension.with(settings -> connect(settings).renamed("standby-east"));
+
+    @RegisterExtension
+    static final NodeExtension WEST =
+            NodeExtension.with(settings -> connect(settings).renamed("standby-west"));
+
+    private static NodeSettings connect(NodeSettings settings) {
+        return settings.with("ottla.connect.stall.ms", "5000")
+                .with("ottla.connect.offset.flush.interval.ms", "100")
+                .with("ottla.connect.value.converter", "org.apache.kafka.connect.storage.StringConverter");
+    }
+
+    @Test
+    void connectorsStartAfterAFailoverOnlyWhenTheOperatorSaysSo(@TempDir Path dir) throws IOException {
+        for (OttlaProcess node : List.of(EAST.process(), WEST.process())) {
+            Plugins.installScripted(Plugins.of(node), dir.resolve("classes"));
+        }
+        ConnectClient east = new ConnectClient(EAST.process().addresses().http());
+        ConnectClient west = new ConnectClient(WEST.process().addresses().http());
+        ScriptedConnector source = new ScriptedConnector(EAST.bootstrap(), dir, "lines", false).withTopic();
+        source.feed(3);
+        east.create("lines", source.config());
+        await().until(
+                        () -> east.get("/connectors/lines/offsets").body().findValuesAsText("next"),
+                        List.of("3", "3")::equals);
+
+        onWest("mirror", "link", "create", "east", "--source", EAST.bootstrap(), "--topics", ".*");
+        await().untilAsserted(() -> assertThat(onWest("mirror", "link", "status"))
+                .doesNotContain("ALIGNING")
+                .containsPattern("lines +MIRRORING +2 +0")
+                .containsPattern("connect-offsets +MIRRORING +25 +0")
+                .containsPattern("connect-configs +MIRRORING +1 +0"));
+        assertThat(west.get("/connectors").body().toString()).contains("read-only mirrors");
+        onWest("mirror", "link", "failover", "east", "--all");
+        west.awaitStall("lines", "ottla connect start");
+        WEST.process().restartWith(WEST.process().settings());
+        west.awaitTask("lines", "state", "UNASSIGNED");
+        assertThat(source.lines("started")).hasSize(1);
+
+        east.stop("lines");
+        assertThat(onWest("connect", "start")).contains("starting the connectors");
+        west.awaitHealthy("lines");
+        WEST.process().restartWith(WEST.process().settings());
+        source.feed(1);
+
+        ScriptedConnector moved = new ScriptedConnector(WEST.bootstrap(), dir, "lines", false);
+        await().untilAsserted(() -> assertThat(moved.output()).containsExactlyInAnyOrderElementsOf(source.input()));
+        assertThat(onWest("connect", "start")).contains("no connector waits");
+    }
+
+    private static String onWest(String... command) {
+        List<String> words = new ArrayList<>(List.of(command));
+        words.addAll(List.of("--url", WEST.httpUrl()));
+        return Ottla.run(words.toArray(String[]::new)).output();
+    }
+}
