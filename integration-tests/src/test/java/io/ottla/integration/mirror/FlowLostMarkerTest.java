@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.integration.SmallClusters;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AbortTransactionSpec;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -35,8 +38,7 @@ class FlowLostMarkerTest {
     @Test
     void committedReadersGetEachRecordOnce() throws IOException {
         try (Side east = new Side();
-                Side west = new Side(
-                        SmallClusters.builder().set("log.dirs", disk.toString()).start(), Map.of(), Optional.empty())) {
+                Side west = onDisk()) {
             TOPICS.forEach(topic -> east.create(topic, "a"));
             try (RunningFlow live = new RunningFlow("live", east, west, "tasks.max=1")) {
                 try (RunningFlow off = new RunningFlow("off", east, west, "tasks.max=1")) {
@@ -70,19 +72,74 @@ class FlowLostMarkerTest {
         }
     }
 
+    /** The abort after the refusal would write its marker where the commit marker was. */
+    @Test
+    void aRefusedTransactionDoesNotHideTheLoss() throws IOException {
+        try (Side east = new Side();
+                Side west = onDisk();
+                RunningFlow flow = new RunningFlow("tight", east, west, "sync.topic.configs.enabled=false")) {
+            east.create("tight", "a");
+            awaitValues(west, "tight.tight", "a");
+            east.write("tight", "b");
+            awaitValues(west, "tight.tight", "a", "b");
+            west.configure("tight.tight", "max.message.bytes", "500");
+            west.cluster.killBroker(1);
+            cutMarker("tight.tight");
+            east.write(
+                    "tight",
+                    Stream.generate(() -> UUID.randomUUID().toString())
+                            .limit(100)
+                            .collect(Collectors.joining()));
+            west.cluster.startBroker(1);
+
+            flow.awaitProblem("partition tight-0", "offset 2 cannot be copied");
+            awaitValues(west, "tight.tight", "a", "b");
+        }
+    }
+
+    @Test
+    void aCopyWhoseLastRecordIsUnreadableStopsNoOther() throws IOException {
+        try (Side east = new Side();
+                Side west = onDisk()) {
+            List.of("worn-bad", "worn-good").forEach(topic -> east.create(topic, "a"));
+            try (RunningFlow flow = new RunningFlow("worn", east, west, "tasks.max=1")) {
+                awaitValues(west, "worn.worn-bad", "a");
+                awaitValues(west, "worn.worn-good", "a");
+                flow.awaitCaughtUp();
+            }
+            try (FileChannel segment = segment("worn.worn-bad")) {
+                segment.write(ByteBuffer.wrap(new byte[] {42}), segment.size() - MARKER_BYTES - 2);
+            }
+            east.write("worn-good", "b");
+
+            try (RunningFlow flow = new RunningFlow("worn", east, west, "tasks.max=1")) {
+                awaitValues(west, "worn.worn-good", "a", "b");
+                flow.awaitProblem("partition worn-bad-0", "cannot read the last record");
+            }
+        }
+    }
+
+    private Side onDisk() {
+        return new Side(SmallClusters.builder().set("log.dirs", disk.toString()).start(), Map.of(), Optional.empty());
+    }
+
     private static String copy(String topic) {
         return topic.split("-", 2)[0] + "." + topic;
     }
 
     private void cutMarker(String copy) throws IOException {
+        try (FileChannel segment = segment(copy)) {
+            segment.truncate(segment.size() - MARKER_BYTES);
+        }
+    }
+
+    private FileChannel segment(String copy) throws IOException {
         try (Stream<Path> files = Files.walk(disk)) {
             Path segment = files.filter(file -> file.toString().endsWith(".log")
                             && file.getParent().getFileName().toString().startsWith(copy + "-0"))
                     .findFirst()
                     .orElseThrow();
-            try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-                channel.truncate(channel.size() - MARKER_BYTES);
-            }
+            return FileChannel.open(segment, StandardOpenOption.WRITE);
         }
     }
 

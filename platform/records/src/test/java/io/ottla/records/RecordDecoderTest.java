@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.Framing;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -81,6 +82,16 @@ class RecordDecoderTest {
 
         assertThatThrownBy(() -> DeadLetters.restored(letter, "jobs", 1))
                 .hasMessageContaining("did not copy the record");
+    }
+
+    @Test
+    void aLetterOfACompactedTopicGoesBackWithoutTheKeyThatItsQueueMadeUp() {
+        ConsumerRecord<byte[], byte[]> letter =
+                TestRecords.record("dlq.jobs", TestRecords.bytes("workers:jobs-0-7"), new byte[1]);
+        Map.of("group", "workers", "topic", "jobs", "partition", "0", "offset", "7")
+                .forEach((part, value) -> letter.headers().add("__dlq.errors." + part, TestRecords.bytes(value)));
+
+        assertThat(DeadLetters.restored(letter, "jobs", 1).key()).isNull();
     }
 
     @Test
