@@ -95,16 +95,10 @@ final class ConfigChanges {
         }
 
         private void consider(ConfigAsked asked) {
-            if (!replacing && LinkRequests.concerns(asked.resource())) {
-                conclude(asked, LinkRequests.change(cluster, asked));
-                return;
-            }
-            if (!replacing && SecretRequests.concerns(asked.resource())) {
-                conclude(asked, SecretRequests.change(cluster, asked));
-                return;
-            }
-            if (!replacing && BalanceResource.concerns(asked.resource())) {
-                conclude(asked, BalanceResource.change(cluster, asked));
+            Optional<ReservedResource.Changer> reserved =
+                    ReservedResource.of(asked.resource()).flatMap(ReservedResource::changer);
+            if (!replacing && reserved.isPresent()) {
+                conclude(asked, reserved.get().change(cluster, asked));
                 return;
             }
             Optional<ConfigRefusal> fault = ConfigAccess.fault(cluster, Operation.ALTER_CONFIGS, asked.resource())

@@ -1,5 +1,6 @@
 package io.ottla.protocol.api.config;
 
+import io.ottla.actors.config.describe.ConfigSource;
 import io.ottla.actors.config.describe.ConfigSynonym;
 import io.ottla.actors.config.describe.DescribedConfig;
 import java.util.List;
@@ -10,6 +11,15 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 /** Described settings as responses carry them. */
 public final class ConfigEntries {
     private ConfigEntries() {}
+
+    /** An entry of a {@link ReservedResource}. */
+    static DescribeConfigsResourceResult readOnly(String name, String value) {
+        return new DescribeConfigsResourceResult()
+                .setName(name)
+                .setValue(value)
+                .setReadOnly(true)
+                .setConfigSource(ConfigSource.DYNAMIC_TOPIC.id());
+    }
 
     /** A setting in DescribeConfigs. */
     static DescribeConfigsResourceResult described(DescribedConfig config, boolean synonyms, boolean documentation) {

@@ -1,20 +1,14 @@
 package io.ottla.protocol.api.config;
 
-import io.ottla.actors.access.Operation;
-import io.ottla.actors.access.Resource;
 import io.ottla.actors.controller.state.balance.DecommissionCheck;
 import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.journal.state.QuorumDescription;
 import io.ottla.actors.journal.state.QuorumDescription.Copy;
-import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
-import org.apache.kafka.common.protocol.Errors;
 
 /** Serves the {@link DecommissionCheck} of a broker, so that a client can show it before it changes anything. */
 final class DecommissionResource {
@@ -22,31 +16,27 @@ final class DecommissionResource {
 
     private DecommissionResource() {}
 
-    static boolean concerns(ConfigResource resource) {
-        return resource.type() == ConfigResource.Type.TOPIC
-                && NAME.matcher(resource.name()).matches();
+    static boolean isNamed(String name) {
+        return NAME.matcher(name).matches();
     }
 
     /** Fills the result. The stage does not fail. */
-    static CompletionStage<DescribeConfigsResult> describe(
-            Broker broker, ClusterView cluster, DescribeConfigsResult result) {
-        if (!cluster.allows(Operation.DESCRIBE, Resource.CLUSTER)) {
-            return CompletableFuture.completedFuture(result.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage("Checking a decommission needs DESCRIBE on the cluster."));
-        }
+    static CompletionStage<DescribeConfigsResult> describe(ClusterView cluster, DescribeConfigsResult result) {
         int id = Integer.parseInt(result.resourceName().substring(DecommissionCheck.RESOURCE.length()));
-        return broker.quorum()
+        return cluster.broker()
+                .quorum()
                 .describe()
-                .thenApply(quorum -> votes(quorum, broker.settings().get().getInt("ottla.metadata.voters")))
+                .thenApply(quorum ->
+                        votes(quorum, cluster.broker().settings().get().getInt("ottla.metadata.voters")))
                 .exceptionally(unknown -> KnownVotes.NONE)
                 .thenApply(votes -> {
                     DecommissionCheck check = new DecommissionCheck(cluster.image(), votes, id);
                     return result.setErrorMessage(null)
                             .setConfigs(List.of(
-                                    ReplicasResource.entry(
+                                    ConfigEntries.readOnly(
                                             DecommissionCheck.REFUSAL,
                                             check.refusal(cluster::listsTopic).orElse("")),
-                                    ReplicasResource.entry(
+                                    ConfigEntries.readOnly(
                                             DecommissionCheck.LOSSES, String.join("\n", check.losses()))));
                 });
     }

@@ -11,14 +11,13 @@ import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.Words;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -48,30 +47,26 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             RequestContext context, DescribeConfigsRequestData request, Reply<DescribeConfigsResponseData> reply) {
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
         List<DescribeConfigsResult> results = new ArrayList<>();
-        // Each asks other nodes, so a request gets only one of each.
-        CompletionStage<DescribeConfigsResult> balance = null;
-        CompletionStage<DescribeConfigsResult> decommission = null;
+        Map<ReservedResource, String> asked = new HashMap<>();
+        List<CompletableFuture<?>> pending = new ArrayList<>();
         for (DescribeConfigsResource wanted : request.resources()) {
             ConfigResource resource =
                     new ConfigResource(ConfigResource.Type.forId(wanted.resourceType()), wanted.resourceName());
             DescribeConfigsResult result = new DescribeConfigsResult()
                     .setResourceType(wanted.resourceType())
                     .setResourceName(wanted.resourceName());
-            if (DecommissionResource.concerns(resource) && decommission == null) {
-                decommission = DecommissionResource.describe(broker, cluster, result);
+            ReservedResource reserved = ReservedResource.of(resource).orElse(null);
+            String earlier =
+                    reserved != null && reserved.asksOtherNodes() ? asked.putIfAbsent(reserved, resource.name()) : null;
+            if (reserved != null && earlier == null) {
+                pending.add(reserved.describe(cluster, result).toCompletableFuture());
                 results.add(result);
-            } else if (!BalanceResource.concerns(resource)) {
+            } else if (!resource.name().equals(earlier)) {
                 results.add(filled(cluster, request, wanted, resource, result));
-            } else if (balance == null) {
-                balance = BalanceResource.describe(broker, cluster, result);
-                results.add(result);
             }
         }
         DescribeConfigsResponseData response = new DescribeConfigsResponseData().setResults(results);
-        var unused = CompletableFuture.allOf(Stream.of(balance, decommission)
-                        .filter(Objects::nonNull)
-                        .map(CompletionStage::toCompletableFuture)
-                        .toArray(CompletableFuture[]::new))
+        var unused = CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
                 .thenRun(() -> reply.complete(response));
     }
 
@@ -81,18 +76,6 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             DescribeConfigsResource wanted,
             ConfigResource resource,
             DescribeConfigsResult result) {
-        if (LinkRequests.concerns(resource)) {
-            return LinkRequests.describe(cluster, resource.name(), result);
-        }
-        if (BrokerlessResource.concerns(resource)) {
-            return BrokerlessResource.describe(cluster, result);
-        }
-        if (ReplicasResource.concerns(resource)) {
-            return ReplicasResource.describe(cluster, resource, result);
-        }
-        if (SecretRequests.concerns(resource)) {
-            return SecretRequests.describe(cluster, result);
-        }
         Optional<ConfigRefusal> fault = fault(cluster, resource);
         if (fault.isPresent()) {
             Errors error = fault.get().error();

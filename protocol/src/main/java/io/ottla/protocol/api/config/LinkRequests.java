@@ -1,8 +1,6 @@
 package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Caller;
-import io.ottla.actors.access.Operation;
-import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.alter.AlterationResult;
 import io.ottla.actors.config.alter.ConfigOperation;
 import io.ottla.actors.config.describe.ConfigSource;
@@ -32,13 +30,11 @@ public final class LinkRequests {
 
     private LinkRequests() {}
 
-    static boolean concerns(ConfigResource resource) {
-        return resource.type() == ConfigResource.Type.TOPIC && Links.isPath(resource.name());
-    }
-
     /** Whether {@link #change} may resolve host names, which must not happen on a network thread. */
     static boolean mayBlock(ClusterView cluster, ConfigAsked asked) {
-        return concerns(asked.resource()) && isRemoteAnonymous(cluster);
+        return asked.resource().type() == ConfigResource.Type.TOPIC
+                && Links.isPath(asked.resource().name())
+                && isRemoteAnonymous(cluster);
     }
 
     private static boolean isRemoteAnonymous(ClusterView cluster) {
@@ -54,11 +50,8 @@ public final class LinkRequests {
                 && !topic.get().mirrorState().linked();
     }
 
-    static DescribeConfigsResult describe(ClusterView cluster, String path, DescribeConfigsResult result) {
-        if (!cluster.allows(Operation.DESCRIBE, Resource.CLUSTER)) {
-            return result.setErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage("Reading links needs DESCRIBE on the cluster.");
-        }
+    static DescribeConfigsResult describe(ClusterView cluster, DescribeConfigsResult result) {
+        String path = result.resourceName();
         Optional<Map<String, String>> entries = LinkDescriptions.of(cluster.image(), path);
         if (entries.isEmpty()) {
             return result.setErrorCode(Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
@@ -79,10 +72,6 @@ public final class LinkRequests {
 
     /** Checks what does not depend on the controller's state, and encrypts secrets. */
     static AlterationResult change(ClusterView cluster, ConfigAsked asked) {
-        if (!cluster.allows(Operation.ALTER, Resource.CLUSTER)) {
-            return new AlterationResult.Refused(
-                    Errors.CLUSTER_AUTHORIZATION_FAILED, "Changing links needs ALTER on the cluster.");
-        }
         if (NodeSecret.of(cluster.image()).isEmpty()) {
             return ConfigDecision.refused("The controller's version has no links. Upgrade all nodes.");
         }
