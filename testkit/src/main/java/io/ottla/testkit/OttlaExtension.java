@@ -26,6 +26,12 @@ public final class OttlaExtension
     /** Made by JUnit. */
     public OttlaExtension() {}
 
+    /** From JUnit 5.12 on, a constructor gets the cluster of the method for which the instance is made. */
+    @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
     @Override
     public void beforeAll(ExtensionContext type) {
         startShared(type);
