@@ -31,6 +31,7 @@
     <module>s3</module>
     <module>protocol</module>
     <module>platform/clients</module>
+    <module>platform/admin</module>
     <module>platform/web</module>
     <module>platform/schemas</module>
     <module>platform/records</module>
@@ -193,6 +194,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>clients</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>admin</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -108,7 +108,7 @@ const repairDeadLetters = (tab) =>
     await tab.fill('Topic', 'payments-dlt');
     await tab.fill('Value', '{"amount": 21.84, "day": "2026-12-27", "note": "edited"}');
     await tab.choose('Headers of the record', 'typed');
-    await tab.fill('Headers', 'kafka_dlt-original-topic=payments\nkafka_dlt-exception-message=Too late');
+    await tab.fill('Further headers', 'kafka_dlt-original-topic=payments\nkafka_dlt-exception-message=Too late');
     await tab.press('Produce');
     await tab.sees('Written to partition');
 

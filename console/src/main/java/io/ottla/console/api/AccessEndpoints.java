@@ -2,10 +2,10 @@ package io.ottla.console.api;
 
 import static io.ottla.clients.KafkaResults.result;
 
-import io.ottla.clients.admin.AclRules;
-import io.ottla.clients.admin.Quotas;
-import io.ottla.clients.admin.TopicReaders;
-import io.ottla.clients.admin.Users;
+import io.ottla.admin.access.AclRules;
+import io.ottla.admin.access.Quotas;
+import io.ottla.admin.access.TopicReaders;
+import io.ottla.admin.access.Users;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

@@ -2,7 +2,7 @@ package io.ottla.console.api;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.clients.admin.BalanceOrders;
+import io.ottla.admin.balance.BalanceOrders;
 import io.ottla.console.monitor.ConsoleJson;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -44,10 +44,11 @@ record BalanceEndpoint(Backend backend) {
     }
 
     private static void execute(BalanceOrders orders, String mode) {
-        if (mode.equals("off")) {
-            throw HttpError.of(409, "The balancer is off; set ottla.balance.mode to plan or auto");
+        try {
+            orders.execute(mode);
+        } catch (BalanceOrders.Off off) {
+            throw HttpError.of(409, String.valueOf(off.getMessage()));
         }
-        orders.order("execute", "");
     }
 
     private static JsonNode status(BalanceOrders orders) {

@@ -1,6 +1,6 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.PartitionLag;
+import io.ottla.admin.group.PartitionLag;
 import io.ottla.records.search.Range;
 import io.ottla.records.search.RangeReader;
 import io.ottla.web.endpoint.AclResource;

@@ -1,7 +1,7 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.DeadLetterTopic;
-import io.ottla.clients.admin.QueueCounts;
+import io.ottla.admin.group.QueueCounts;
+import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

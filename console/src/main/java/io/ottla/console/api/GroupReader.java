@@ -1,9 +1,8 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.GroupPositions;
-import io.ottla.clients.admin.PartitionLag;
-import io.ottla.clients.admin.StreamsTopics;
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.PartitionLag;
 import io.ottla.console.records.OffsetLookup;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.endpoint.Call;
@@ -51,14 +50,6 @@ final class GroupReader {
 
     boolean isShared() {
         return positions.shared();
-    }
-
-    /** The repartition and changelog topics of a streams group. */
-    Set<String> internalTopics() {
-        return described
-                .map(group -> backend.withAdmin(
-                        call, admin -> StreamsTopics.of(admin, group).internal()))
-                .orElse(Set.of());
     }
 
     /** For a share group, its start offsets. */

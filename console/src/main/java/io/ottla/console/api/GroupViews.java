@@ -1,8 +1,8 @@
 package io.ottla.console.api;
 
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.PartitionLag;
 import io.ottla.clients.KafkaResults;
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.PartitionLag;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.LagHistory;
 import io.ottla.console.records.OffsetLookup;

@@ -1,17 +1,20 @@
 package io.ottla.console.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.clients.admin.StreamsTopics;
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.GroupReset;
+import io.ottla.admin.group.ResetTarget;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,64 +66,59 @@ record OffsetResets(Backend backend) {
     }
 
     private Plan plan(Call call) {
-        GroupReader group = new GroupReader(backend, call);
-        Map<TopicPartition, Long> committed = group.committed();
-        Set<String> warnings = new LinkedHashSet<>();
-        Map<TopicPartition, Long> targets = new HashMap<>();
-        Set<String> internal = group.internalTopics();
-        if (!internal.isEmpty()) {
-            warnings.add(StreamsTopics.RESET_WARNING);
-        }
-        topics(call, committed, internal).forEach(topic -> targets.putAll(targets(call, topic, warnings)));
-        if (group.describe().isEmpty()) {
-            warnings.add("This group does not exist. The reset creates it as a consumer group; check the name.");
-        }
-        if (group.isShared()) {
-            warnings.add("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
-        }
-        List<Change> changes = targets.keySet().stream()
-                .sorted(GroupReader.BY_NAME)
-                .map(one -> new Change(one.topic(), one.partition(), committed.get(one), targets.get(one)))
-                .toList();
-        return new Plan(changes, hasMembers(group) ? ACTIVE : null, List.copyOf(warnings));
+        String group = Parameters.group(call);
+        ResetTarget target = target(call);
+        return backend.withAdmin(call, admin -> {
+            GroupReset reset = new GroupReset(admin, group, false);
+            GroupReset.Plan plan = reset.plan(partitions(call, reset), target);
+            List<Change> changes = plan.changes().stream()
+                    .map(one ->
+                            new Change(one.partition().topic(), one.partition().partition(), one.from(), one.to()))
+                    .toList();
+            return new Plan(changes, hasMembers(reset.group()) ? ACTIVE : null, plan.warnings());
+        });
     }
 
-    /** The topic that the call names, or else all in which the group has offsets, except a streams group's internal ones. */
-    private List<String> topics(Call call, Map<TopicPartition, Long> committed, Set<String> internal) {
+    private static ResetTarget target(Call call) {
+        String to = Parameters.choice(call, "to", "beginning", "end", "offset", "timestamp");
+        return switch (to) {
+            case "end" -> new ResetTarget.Latest();
+            case "offset" -> new ResetTarget.ToOffset(Parameters.at(call, to));
+            case "timestamp" -> new ResetTarget.ToTime(Instant.ofEpochMilli(Parameters.at(call, to)));
+            default -> new ResetTarget.Earliest();
+        };
+    }
+
+    private List<TopicPartition> partitions(Call call, GroupReset reset) {
+        List<TopicPartition> partitions = new ArrayList<>();
+        for (String topic : topics(call, reset)) {
+            call.rights().require(AclOperation.DESCRIBE, AclResource.topic(topic));
+            for (ClusterFacts.Partition one : backend.partitions(topic, call.queryNumber("partition"))) {
+                if (!one.online()) {
+                    throw HttpError.of(
+                            503,
+                            "A partition of " + topic
+                                    + " has no leader that answers; wait for it, or reset single partitions");
+                }
+                partitions.add(new TopicPartition(topic, one.id()));
+            }
+        }
+        return partitions;
+    }
+
+    /** The topic that the call names, or else all of the group. */
+    private List<String> topics(Call call, GroupReset reset) {
         Optional<String> named = call.query("topic").filter(topic -> !topic.isEmpty());
         if (named.isPresent()) {
             return List.of(named.get());
         }
-        List<String> all = committed.keySet().stream()
-                .map(TopicPartition::topic)
-                .distinct()
-                .filter(topic -> backend.node().hasTopic(topic) && !internal.contains(topic))
-                .toList();
+        List<String> all =
+                reset.topics().stream().filter(backend.node()::hasTopic).toList();
         if (all.isEmpty() || call.queryNumber("partition").isPresent()) {
             throw HttpError.of(
                     400, all.isEmpty() ? "The group has no offsets yet; name a topic" : "A partition needs a topic");
         }
         return all;
-    }
-
-    private Map<TopicPartition, Long> targets(Call call, String topic, Set<String> warnings) {
-        call.rights().require(AclOperation.DESCRIBE, AclResource.topic(topic));
-        String to = Parameters.choice(call, "to", "beginning", "end", "offset", "timestamp");
-        long at = Parameters.at(call, to);
-        List<ClusterFacts.Partition> partitions = backend.partitions(topic, call.queryNumber("partition"));
-        return backend.read(call, topic, partitions, ranges -> {
-            if (ranges.ends().size() < partitions.size()) {
-                throw HttpError.of(
-                        503,
-                        "A partition of " + topic
-                                + " has no leader that answers; wait for it, or reset single partitions");
-            }
-            Map<TopicPartition, Long> located = ranges.locate(to, at);
-            if (!ranges.stable().endingBefore(located).isEmpty()) {
-                warnings.add("The new offsets skip records of an open transaction, even if it commits later.");
-            }
-            return located;
-        });
     }
 
     private Map<String, Object> apply(Call call, List<Change> changes) {
@@ -154,7 +152,7 @@ record OffsetResets(Backend backend) {
             call.rights().require(AclOperation.READ, AclResource.topic(topic));
             backend.partitions(topic, Optional.of(last));
         });
-        if (hasMembers(group)) {
+        if (hasMembers(group.describe())) {
             throw HttpError.of(409, ACTIVE);
         }
         Map<TopicPartition, Long> committed = group.committed();
@@ -170,8 +168,8 @@ record OffsetResets(Backend backend) {
         }
     }
 
-    private static boolean hasMembers(GroupReader group) {
-        return group.describe().filter(found -> !found.members().isEmpty()).isPresent();
+    private static boolean hasMembers(Optional<DescribedGroup> group) {
+        return group.filter(found -> !found.members().isEmpty()).isPresent();
     }
 
     private static List<Change> parse(byte[] body) {

@@ -43,9 +43,13 @@ final class Parameters {
         if (!place.equals("offset") && !place.equals("timestamp")) {
             return 0;
         }
-        return call.queryNumber("at")
+        return notNegative(call, "at");
+    }
+
+    static long notNegative(Call call, String name) {
+        return call.queryNumber(name)
                 .filter(value -> value >= 0)
-                .orElseThrow(() -> refusal("at", "an offset or a time in epoch milliseconds, and not negative"));
+                .orElseThrow(() -> refusal(name, "an offset or a time in epoch milliseconds, and not negative"));
     }
 
     static Predicate<String> search(Call call) {

@@ -50,9 +50,9 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
         return List.of(
                 backend.getRecords(
                                 "/sample",
-                                "Show data that fits a subject's newest schema",
+                                "Show data that fits a version of a subject",
                                 call -> RecordAccess.refusing(() -> sample(call)))
-                        .asking("subject")
+                        .asking("subject", "version")
                         .answering("ConsoleSample")
                         .needs(Right.NONE),
                 Endpoint.post(
@@ -75,7 +75,11 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
     private Sample sample(Call call) {
         String subject = Parameters.required(call, "subject");
         try {
-            KnownSchema schema = new KnownSchema(records.schemas(call).latest(subject));
+            KnownSchema schema = new KnownSchema(
+                    call.query("version").isEmpty()
+                            ? records.schemas(call).latest(subject)
+                            : records.schemas(call)
+                                    .version(subject, Parameters.count(call, "version", 1, Integer.MAX_VALUE)));
             return new Sample(schema.source(subject, null), schema.sample(), null);
         } catch (SchemaCatalog.Missing missing) {
             return new Sample(null, null, missing.getMessage());

@@ -1,6 +1,6 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
 import io.ottla.http.rest.schema.RegistryCatalog;

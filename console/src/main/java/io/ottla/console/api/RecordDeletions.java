@@ -2,7 +2,7 @@ package io.ottla.console.api;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.clients.admin.RecordDeletion;
+import io.ottla.admin.topic.RecordDeletion;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;

@@ -18,6 +18,7 @@ import io.ottla.web.endpoint.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -41,6 +42,10 @@ final class RecordEndpoints {
      * @param dropped always 0; earlier versions counted matches beyond the limit here, which are now {@code skipped}
      * @param undecoded records that did not match, but could not be decoded either
      * @param absentField names a field of a condition that no record of this step had
+     * @param heldBack the offsets behind open transactions
+     * @param incomparable records that did not match, and have a field that a condition cannot compare
+     * @param guessed matches whose key or value has a guessed format
+     * @param unreadable matches that could not be decoded
      */
     record Found(
             List<ShownRecord> records,
@@ -51,7 +56,11 @@ final class RecordEndpoints {
             long undecoded,
             @Nullable String absentField,
             List<Integer> offline,
-            List<Integer> openTransactions) {}
+            List<Integer> openTransactions,
+            long heldBack,
+            long incomparable,
+            long guessed,
+            long unreadable) {}
 
     RecordEndpoints(Backend backend) {
         this.backend = backend;
@@ -70,6 +79,7 @@ final class RecordEndpoints {
                                 "at",
                                 "cursor",
                                 "until",
+                                "before",
                                 "partition",
                                 "key",
                                 "text",
@@ -115,45 +125,59 @@ final class RecordEndpoints {
                 filter,
                 Parameters.count(call, "limit", DEFAULT_LIMIT, listed ? MAX_LIMIT : MAX_DOWNLOAD_LIMIT));
         List<ClusterFacts.Partition> partitions = backend.partitions(topic, call.queryNumber("partition"));
-        return backend.read(call, topic, partitions, written -> {
+        Optional<Long> beforeMs = call.query("before").isPresent()
+                ? Optional.of(Parameters.notNegative(call, "before"))
+                : Optional.empty();
+        return backend.read(call, topic, partitions, all -> {
+            LogRanges written = beforeMs.map(all::before).orElse(all);
             LogRanges stable = written.stable();
             RecordSearch.Step step = backend.withRecords(call, reader -> search.run(reader, stable));
+            Matches matches = new Matches(download, search.cursor().offsets().isEmpty());
+            step.matches().forEach(record -> matches.add(record, decoder));
             return new Found(
-                    listed
-                            ? step.matches().stream()
-                                    .map(record -> decoder.show(record).preview())
-                                    .toList()
-                            : List.of(),
-                    listed
-                            ? null
-                            : lines(
-                                    step.matches(),
-                                    decoder,
-                                    download.equals("csv"),
-                                    search.cursor().offsets().isEmpty()),
+                    matches.previews,
+                    listed ? null : matches.lines.toString(),
                     step.matches().size(),
                     step.progress(),
                     0,
                     filter.undecoded(),
                     filter.absentField().orElse(null),
                     offline(topic, partitions, written),
-                    stable.endingBefore(written.ends()));
+                    stable.endingBefore(written.ends()),
+                    stable.offsetsBefore(written.ends()),
+                    filter.incomparable(),
+                    matches.guessed,
+                    matches.unreadable);
         });
     }
 
-    private static String lines(
-            List<ConsumerRecord<byte[], byte[]>> matches, RecordDecoder decoder, boolean csv, boolean first) {
-        StringBuilder text = new StringBuilder(csv && first ? Csv.HEADING : "");
-        matches.stream()
-                .map(RecordAccess::whole)
-                .forEach(record -> text.append(
-                        csv
-                                ? Csv.row(record, decoder.show(record))
-                                : JsonLines.write(record, decoder.show(record)) + "\n"));
-        decoder.outage().ifPresent(outage -> {
-            throw outage;
-        });
-        return text.toString();
+    /** The matches of a step, as rows of the list or as lines of a file. */
+    private static final class Matches {
+        private final String download;
+        private final List<ShownRecord> previews = new ArrayList<>();
+        private final StringBuilder lines;
+        private long guessed;
+        private long unreadable;
+
+        Matches(String download, boolean first) {
+            this.download = download;
+            lines = new StringBuilder(download.equals("csv") && first ? Csv.HEADING : "");
+        }
+
+        void add(ConsumerRecord<byte[], byte[]> record, RecordDecoder decoder) {
+            boolean listed = download.equals("no");
+            ShownRecord shown = decoder.show(listed ? record : RecordAccess.whole(record));
+            guessed += shown.hasGuess() ? 1 : 0;
+            unreadable += shown.hasProblem() ? 1 : 0;
+            if (listed) {
+                previews.add(shown.preview());
+                return;
+            }
+            decoder.outage().ifPresent(outage -> {
+                throw outage;
+            });
+            lines.append(download.equals("csv") ? Csv.row(record, shown) : JsonLines.write(record, shown) + "\n");
+        }
     }
 
     private static List<Integer> offline(String topic, List<ClusterFacts.Partition> partitions, LogRanges ranges) {

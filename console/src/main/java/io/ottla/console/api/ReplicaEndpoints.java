@@ -1,9 +1,9 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.Elections;
-import io.ottla.clients.admin.MovePlanner;
-import io.ottla.clients.admin.Moves;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Units;
+import io.ottla.admin.balance.Elections;
+import io.ottla.admin.balance.MovePlanner;
+import io.ottla.admin.balance.Moves;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import java.util.List;
@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Moves of replicas and elections of leaders, as {@code ottla partition} has them. */
 record ReplicaEndpoints(Backend backend) {
-    record Plan(List<Moves.Move> moves) {}
-
     record Elected(List<Elections.Outcome> outcomes) {}
 
     List<Endpoint> all() {
@@ -41,15 +39,15 @@ record ReplicaEndpoints(Backend backend) {
                         .answering("ConsoleElections"));
     }
 
-    private Plan plan(Admin admin, ChangeRequest request) {
+    private MovePlanner.Plan plan(Admin admin, ChangeRequest request) {
         Integer factor = request.has("factor") ? Integer.valueOf(request.number("factor")) : null;
-        return new Plan(new MovePlanner(admin)
+        return new MovePlanner(admin)
                 .plan(new MovePlanner.Wish(
                         topic(request),
                         request.numbers("partitions"),
                         factor,
                         request.numbers("nodes"),
-                        request.numbers("replicas"))));
+                        request.numbers("replicas")));
     }
 
     private static Object start(Admin admin, ChangeRequest request) {

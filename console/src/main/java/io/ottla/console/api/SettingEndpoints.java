@@ -1,6 +1,6 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.Settings;
+import io.ottla.admin.Settings;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -45,12 +45,13 @@ record SettingEndpoints(Backend backend) {
                 admin,
                 request.has("node") ? Optional.of(request.number("node")) : Optional.empty(),
                 request.flag("loggers"));
-        if (request.has("value")) {
-            settings.set(Map.of(request.text("name"), request.anyText("value")));
-        } else {
+        if (!request.has("value")) {
             settings.unset(List.of(request.text("name")));
+            return ChangeRequest.DONE;
         }
-        return ChangeRequest.DONE;
+        List<String> warnings = settings.withoutEffect(List.of(request.text("name")));
+        settings.set(Map.of(request.text("name"), request.anyText("value")));
+        return warnings.isEmpty() ? ChangeRequest.DONE : Map.of("done", true, "warnings", warnings);
     }
 
     private static Settings settings(Admin admin, Optional<Integer> node, boolean loggers) {

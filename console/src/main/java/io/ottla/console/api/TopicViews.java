@@ -1,9 +1,9 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.InvalidChoiceException;
-import io.ottla.clients.admin.TopicPurpose;
-import io.ottla.clients.admin.TopicUse;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.InvalidChoiceException;
+import io.ottla.admin.Units;
+import io.ottla.admin.topic.TopicPurpose;
+import io.ottla.admin.topic.TopicUse;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.PartitionHealth;
 import io.ottla.parts.ClusterFacts;

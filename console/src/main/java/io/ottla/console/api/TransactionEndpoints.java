@@ -1,7 +1,7 @@
 package io.ottla.console.api;
 
-import io.ottla.clients.admin.OpenTransactions;
-import io.ottla.clients.admin.Transactions;
+import io.ottla.admin.transaction.OpenTransactions;
+import io.ottla.admin.transaction.Transactions;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Right;

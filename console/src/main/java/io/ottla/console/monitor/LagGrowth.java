@@ -36,8 +36,8 @@ public final class LagGrowth {
         }
     }
 
-    /** The last positions of a series in which the lag has not fallen. */
-    private record Run(long sinceMs, Deque<Position> positions) {}
+    /** The last positions of a series in which the lag has not fallen. {@code raised} says whether it was in trouble at the last sample. */
+    private record Run(long sinceMs, Deque<Position> positions, boolean raised) {}
 
     /** Takes the next sample of all offsets, and returns the groups in trouble. */
     List<Trouble> add(long nowMs, List<BrokerStats.GroupOffset> offsets) {
@@ -54,8 +54,9 @@ public final class LagGrowth {
         current.forEach((key, now) -> {
             if (now.lag() > 0 && next.size() < MAX_SERIES) {
                 Run run = extend(runs.get(key), now, nowMs);
-                next.put(key, run);
-                trouble(key, run).ifPresent(troubles::add);
+                Optional<Trouble> trouble = trouble(key, run);
+                next.put(key, new Run(run.sinceMs(), run.positions(), trouble.isPresent()));
+                trouble.ifPresent(troubles::add);
             }
         });
         runs = next;
@@ -69,7 +70,7 @@ public final class LagGrowth {
 
     private static Run extend(@Nullable Run before, Position now, long nowMs) {
         Run run = before == null || now.lag() < before.positions().getLast().lag()
-                ? new Run(nowMs, new ArrayDeque<>())
+                ? new Run(nowMs, new ArrayDeque<>(), false)
                 : before;
         run.positions().addLast(now);
         if (run.positions().size() > STEPS + 1) {
@@ -83,7 +84,9 @@ public final class LagGrowth {
         Position last = run.positions().getLast();
         long growth = last.lag() - first.lag();
         long read = last.committed() - first.committed();
-        if (run.positions().size() <= STEPS || growth == 0 || growth < (growth + read) / WRITES_PER_GROWTH) {
+        boolean grows = run.positions().size() > STEPS && growth > 0 && growth >= (growth + read) / WRITES_PER_GROWTH;
+        // A topic that falls quiet does not mend a group that commits nothing.
+        if (!grows && !(run.raised() && read == 0)) {
             return Optional.empty();
         }
         String reason = key.topic() + ": it is " + last.lag() + " offsets behind, and "

@@ -24,10 +24,22 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
 
     /** The same ranges up to the first open transaction. */
     public LogRanges stable() {
-        return new LogRanges(
-                lookup,
-                starts,
-                OffsetLookup.offsets(lookup.all(ends.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED)));
+        Map<TopicPartition, Long> stable =
+                OffsetLookup.offsets(lookup.all(ends.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED));
+        stable.replaceAll(this::clamp);
+        return new LogRanges(lookup, starts, stable);
+    }
+
+    /** The same ranges up to each partition's first record at or after a time. */
+    public LogRanges before(long timeMs) {
+        return new LogRanges(lookup, starts, atTime(timeMs));
+    }
+
+    /** How many offsets lie between the ends and the given ones. */
+    public long offsetsBefore(Map<TopicPartition, Long> offsets) {
+        return offsets.entrySet().stream()
+                .mapToLong(entry -> Math.max(0, entry.getValue() - end(entry.getKey())))
+                .sum();
     }
 
     /** The numbers of the partitions that end before the given offsets. */

@@ -17,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +40,21 @@ public record RecordDraft(
      *
      * @param format {@code schema}, {@code json}, {@code base64}, {@code same} for the bytes of the source, or a {@link Format}
      * @param schemaId chooses the schema in place of the subject's newest
+     * @param version chooses that version of the subject instead
      */
     public record Part(
             @Nullable String format,
             @Nullable String text,
             @Nullable String subject,
             @Nullable Integer schemaId,
-            @Nullable String message) {}
+            @Nullable String message,
+            @Nullable Integer version) {}
 
-    /** A header with a text. */
+    /** A header with a text, or with {@code same} the source's header at that index, from 0. */
     public record TypedHeader(
-            @Nullable String name, @Nullable String text) {}
+            @Nullable String name,
+            @Nullable String text,
+            @Nullable Integer same) {}
 
     /** Where a record is. */
     public record Place(@Nullable String topic, int partition, long offset) {}
@@ -64,12 +70,9 @@ public record RecordDraft(
         if (headers == null) {
             original.ifPresent(record -> record.headers().forEach(written::add));
         }
+        Header[] former = original.map(record -> record.headers().toArray()).orElse(new Header[0]);
         for (TypedHeader header : headers == null ? List.<TypedHeader>of() : headers) {
-            if (header == null || header.name() == null) {
-                throw new UnfitData("A header needs a name");
-            }
-            written.add(
-                    header.name(), header.text() == null ? null : header.text().getBytes(UTF_8));
+            written.add(header(header, former));
         }
         byte[] keyBytes = encode(true, topic, schemas, original, written);
         // Clients hash keys differently, and a tombstone or a correction only works in the key's partition.
@@ -111,6 +114,27 @@ public record RecordDraft(
         }
     }
 
+    private static Header header(@Nullable TypedHeader typed, Header[] former) {
+        if (typed != null && typed.same() != null) {
+            if (typed.same() < 0 || typed.same() >= former.length) {
+                throw new UnfitData("The source has no header " + typed.same());
+            }
+            return former[typed.same()];
+        }
+        if (typed == null || typed.name() == null) {
+            throw new UnfitData("A header needs a name");
+        }
+        return new RecordHeader(
+                typed.name(), typed.text() == null ? null : typed.text().getBytes(UTF_8));
+    }
+
+    private static SchemaCatalog.Entry schema(Part part, String subject, SchemaCatalog schemas) {
+        if (part.version() != null) {
+            return schemas.version(subject, part.version());
+        }
+        return part.schemaId() == null ? schemas.latest(subject) : schemas.byId(subject, part.schemaId());
+    }
+
     private static JsonNode json(String text) {
         DecodeLimit.OF_NODE.requireTreeFits(text.getBytes(UTF_8));
         return JsonData.require(text);
@@ -120,11 +144,8 @@ public record RecordDraft(
         String text = Objects.requireNonNullElse(part.text(), "");
         String format = Objects.requireNonNullElse(part.format(), "text");
         String subject = Objects.requireNonNullElse(part.subject(), usualSubject);
-        Integer id = part.schemaId();
         return switch (format) {
-            case "schema" ->
-                new KnownSchema(id == null ? schemas.latest(subject) : schemas.byId(subject, id))
-                        .write(json(text), part.message());
+            case "schema" -> new KnownSchema(schema(part, subject, schemas)).write(json(text), part.message());
             case "json" -> JsonData.text(json(text)).getBytes(UTF_8);
             case "base64" -> Bytes.of(JsonData.NODES.objectNode().put("base64", text.replaceAll("\\s", "")), "");
             default ->

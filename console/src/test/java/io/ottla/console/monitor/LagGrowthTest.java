@@ -26,6 +26,11 @@ class LagGrowthTest {
     }
 
     @Test
+    void aStoppedGroupStaysNamedWhenItsTopicFallsQuiet() {
+        assertThat(feed(100, step -> 7, step -> 100 + Math.min(step, 20))).hasSize(1);
+    }
+
+    @Test
     void namesAGroupThatIsTooSlow() {
         assertThat(feed(30, step -> 700L * step, step -> 300L * step))
                 .extracting(Trouble::reason)

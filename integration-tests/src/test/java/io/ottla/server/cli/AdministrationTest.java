@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.clients.admin.Partitions;
+import io.ottla.admin.Partitions;
 import io.ottla.integration.SmallClusters;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.testkit.OttlaCluster;

@@ -3,7 +3,7 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.clients.admin.Visibility;
+import io.ottla.admin.Visibility;
 import io.ottla.integration.SmallClusters;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.testkit.OttlaCluster;

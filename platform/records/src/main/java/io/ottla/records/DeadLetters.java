@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.UnfitData;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -17,18 +19,46 @@ import org.jspecify.annotations.Nullable;
 
 /** The headers that Spring, Connect, Streams, Quarkus and share groups add to a record that failed. */
 public final class DeadLetters {
-    /** The starts of Spring's headers that end in "topic" and "partition". It appends them at each retry topic. */
-    private static final List<String> SPRING = List.of("kafka_dlt-original-", "kafka_original-", "x-original-");
+    private static final Pattern OF_SPRING = Pattern.compile(
+            "(kafka_dlt-|kafka_original-|kafka_(key-)?exception-|retry_topic-).*|kafka_deliveryAttempt|springDeserializerException(Key|Value)");
 
-    /** The same of the other writers. */
-    private static final List<String> OTHERS =
-            List.of("__connect.errors.", "__streams.errors.", "__dlq.errors.", "dead-letter-");
+    private static final List<Writer> WRITERS = List.of(
+            new Writer("kafka_dlt-original-", true, OF_SPRING),
+            new Writer("kafka_original-", true, OF_SPRING),
+            new Writer(
+                    "x-original-",
+                    true,
+                    Pattern.compile(
+                            "x-original-(topic|partition|offset|timestamp|timestamp-type)|x-exception-(fqcn|message|stacktrace)|kafka_deliveryAttempt")),
+            Writer.owning("__connect.errors."),
+            Writer.owning("__streams.errors."),
+            Writer.owning("__dlq.errors."),
+            new Writer(
+                    "dead-letter-",
+                    false,
+                    Pattern.compile("dead-letter-(topic|partition|offset|reason|cause|(exception|cause)-class-name)")));
 
-    private static final Pattern OF_FAILURE = Pattern.compile(
-            "(kafka_dlt-|kafka_original-|kafka_(key-)?exception-|retry_topic-|x-(original|exception)-|__(connect|streams|dlq)\\.errors\\.|dead-letter-).*"
-                    + "|kafka_deliveryAttempt|springDeserializerException(Key|Value)");
     private static final Pattern NUMBER = Pattern.compile(
             "(kafka_dlt-|kafka_|x-)original-(partition|offset|timestamp)|retry_topic-(attempts|backoff-timestamp|original-timestamp)|kafka_deliveryAttempt");
+
+    /**
+     * A framework that writes dead letters.
+     *
+     * @param start of its headers that end in "topic" and "partition"
+     * @param retries whether it appends those at each retry topic, so that the first ones name the origin
+     * @param headers the names of all that it adds
+     */
+    private record Writer(String start, boolean retries, Pattern headers) {
+        static Writer owning(String start) {
+            return new Writer(start, false, Pattern.compile(Pattern.quote(start) + ".*"));
+        }
+
+        Optional<Header> origin(ConsumerRecord<?, ?> record, String part) {
+            return StreamSupport.stream(record.headers().headers(start + part).spliterator(), false)
+                    .filter(header -> header.value() != null)
+                    .reduce((earlier, later) -> retries ? earlier : later);
+        }
+    }
 
     private DeadLetters() {}
 
@@ -62,9 +92,10 @@ public final class DeadLetters {
                 .map(Integer::valueOf)
                 .filter(number -> number < partitions)
                 .orElse(null);
-        List<Header> own = Stream.of(record.headers().toArray())
-                .filter(header -> !OF_FAILURE.matcher(header.key()).matches())
-                .toList();
+        List<Header> own = new ArrayList<>(List.of(record.headers().toArray()));
+        writer(record)
+                .ifPresent(writer -> own.removeIf(
+                        header -> writer.headers().matcher(header.key()).matches()));
         return new ProducerRecord<>(topic, partition, key, record.value(), own);
     }
 
@@ -90,24 +121,16 @@ public final class DeadLetters {
                 : Optional.empty();
     }
 
-    /** A letter's writer appends its headers to the record's own, which any producer can choose. So the last topic tells the writer. */
     private static Optional<Header> originHeader(ConsumerRecord<?, ?> record, String part) {
-        List<Header> headers = Stream.of(record.headers().toArray())
-                .filter(header -> header.value() != null)
-                .toList();
-        Optional<String> writer = headers.stream()
-                .map(Header::key)
-                .filter(name -> name.endsWith("topic"))
-                .map(name -> name.substring(0, name.length() - "topic".length()))
-                .filter(start -> SPRING.contains(start) || OTHERS.contains(start))
-                .reduce((earlier, later) -> later);
-        return writer.flatMap(start -> SPRING.contains(start)
-                ? named(headers, SPRING, part).findFirst()
-                : named(headers, List.of(start), part).reduce((earlier, later) -> later));
+        return writer(record).flatMap(writer -> writer.origin(record, part));
     }
 
-    private static Stream<Header> named(List<Header> headers, List<String> starts, String part) {
-        List<String> names = starts.stream().map(start -> start + part).toList();
-        return headers.stream().filter(header -> names.contains(header.key()));
+    /** A letter's writer appends its headers to the record's own, which any producer can choose. So the last topic tells the writer. */
+    private static Optional<Writer> writer(ConsumerRecord<?, ?> record) {
+        return Stream.of(record.headers().toArray())
+                .filter(header -> header.value() != null && header.key().endsWith("topic"))
+                .flatMap(header ->
+                        WRITERS.stream().filter(writer -> header.key().equals(writer.start() + "topic")))
+                .reduce((earlier, later) -> later);
     }
 }

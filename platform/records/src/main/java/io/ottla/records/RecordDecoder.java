@@ -3,6 +3,7 @@ package io.ottla.records;
 import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.DecodedSize;
+import io.ottla.records.codec.DescribedMessage;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.records.codec.UnfitData;
@@ -30,6 +31,8 @@ public final class RecordDecoder {
     private final Format values;
     private final DecodeLimit limit;
     private final FramedData framed;
+    private @Nullable DescribedMessage keyMessage;
+    private @Nullable DescribedMessage valueMessage;
 
     /**
      * A decoder for a node.
@@ -46,6 +49,13 @@ public final class RecordDecoder {
         this.keys = keys;
         this.values = values;
         framed = new FramedData(schemas, maxDecodedMib, limit);
+    }
+
+    /** Reads keys and values as these messages from now on, and returns itself. Null keeps the format. */
+    public RecordDecoder reading(@Nullable DescribedMessage key, @Nullable DescribedMessage value) {
+        keyMessage = key;
+        valueMessage = value;
+        return this;
     }
 
     /** The whole record as text. */
@@ -128,6 +138,10 @@ public final class RecordDecoder {
     }
 
     private Payload show(ConsumerRecord<byte[], byte[]> record, boolean key, byte[] bytes) {
+        DescribedMessage message = key ? keyMessage : valueMessage;
+        if (message != null) {
+            return show(message, bytes);
+        }
         Format format = key ? keys : values;
         if (format != Format.AUTO && format != Format.SCHEMA) {
             return format.show(bytes);
@@ -142,6 +156,15 @@ public final class RecordDecoder {
         return format == Format.SCHEMA
                 ? framed.showBySchema(subject(record, key), header, bytes)
                 : framed.show(subject(record, key), header, bytes);
+    }
+
+    private Payload show(DescribedMessage message, byte[] bytes) {
+        try {
+            return Payload.of(
+                    "protobuf", bytes, JsonData.text(message.read(bytes, limit), limit.sizeFor(bytes.length)));
+        } catch (UnfitData unfit) {
+            return Guesses.of(bytes).withProblem(FramedData.notDecoded(String.valueOf(unfit.getMessage())));
+        }
     }
 
     private static String subject(ConsumerRecord<?, ?> record, boolean key) {

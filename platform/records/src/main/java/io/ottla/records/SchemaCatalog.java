@@ -37,6 +37,11 @@ public interface SchemaCatalog {
     /** The newest version of a subject. */
     Entry latest(String subject);
 
+    /** One version of a subject. */
+    default Entry version(String subject, int version) {
+        throw new Missing("there is no version " + version + " of " + subject);
+    }
+
     /**
      * A schema with all that its data needs.
      *

@@ -48,6 +48,11 @@ public record ShownRecord(
         return (key != null && key.problem() != null) || (value != null && value.problem() != null);
     }
 
+    /** Whether the format of the key or the value is a guess. */
+    public boolean hasGuess() {
+        return (key != null && key.guess() != null) || (value != null && value.guess() != null);
+    }
+
     /** The same record with other readings of its key and its value. */
     public ShownRecord with(@Nullable Payload otherKey, @Nullable Payload otherValue) {
         return new ShownRecord(partition, offset, timestamp, otherKey, otherValue, headers, headerCount, deadLetterOf);

@@ -95,6 +95,20 @@ class RecordDecoderTest {
     }
 
     @Test
+    void aLetterGoesBackToItsLastFailureWithTheHeadersOfOthers() {
+        ConsumerRecord<byte[], byte[]> letter = TestRecords.record("invoices-dlt", null, new byte[1]);
+        for (String name : List.of("x-original-url", "dead-letter-policy", "kafka_original-topic")) {
+            letter.headers().add(name, TestRecords.bytes("orders"));
+        }
+        letter.headers().add("kafka_dlt-original-topic", TestRecords.bytes("invoices"));
+
+        assertThat(DeadLetters.origin(letter)).contains("invoices");
+        assertThat(DeadLetters.restored(letter, "invoices", 1).headers())
+                .extracting(Header::key)
+                .containsExactly("x-original-url", "dead-letter-policy");
+    }
+
+    @Test
     void theWriterOfADeadLetterNamesItsOriginAndTheRecordDoesNot() {
         List<String> writers = List.of("__dlq.errors.", "__connect.errors.", "__streams.errors.", "dead-letter-");
         for (String writer : writers) {

@@ -1,6 +1,6 @@
 package io.ottla.server.cli;
 
-import io.ottla.clients.admin.InvalidChoiceException;
+import io.ottla.admin.InvalidChoiceException;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.OttlaCommand;
 import io.ottla.server.cli.command.UsageError;

@@ -23,6 +23,7 @@ import io.ottla.server.cli.partition.LogDumpCommand;
 import io.ottla.server.cli.partition.LogSalvageCommand;
 import io.ottla.server.cli.partition.PartitionCommand;
 import io.ottla.server.cli.partition.TransactionCommand;
+import io.ottla.server.cli.profile.ProfileCommand;
 import io.ottla.server.cli.records.ProduceCommand;
 import io.ottla.server.cli.records.TailCommand;
 import io.ottla.server.cli.schema.SchemaCommand;
@@ -67,6 +68,7 @@ public final class OttlaCli {
             case "mirror" -> addMirrorCommands(ottla);
             case "streams" -> addStreamsCommands(ottla);
             case "connect" -> root.addSubcommand(new ConnectCommand(console));
+            case "profile" -> root.addSubcommand(new ProfileCommand(console));
             case "tier" -> root.addSubcommand(new TierCommand(console));
             case "user", "acl", "quota" -> addSecurityCommands();
             case "partition", "setting", "transaction" -> addAdministrationCommands();
@@ -82,6 +84,7 @@ public final class OttlaCli {
                 addSecurityCommands();
                 addAdministrationCommands();
                 root.addSubcommand(new TierCommand(console));
+                root.addSubcommand(new ProfileCommand(console));
                 addInspectionCommands();
             }
         }

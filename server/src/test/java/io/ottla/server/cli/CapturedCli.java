@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /** A command line whose streams a test can look at. */
 public final class CapturedCli {
@@ -21,18 +22,33 @@ public final class CapturedCli {
 
     /** Runs space-separated arguments, and checks the exit code. */
     static CapturedCli run(int exitCode, String line) {
+        return run(exitCode, line, " ");
+    }
+
+    /** The same where a mark stands for the spaces within arguments. */
+    static CapturedCli run(int exitCode, String line, String space) {
         CapturedCli cli = new CapturedCli();
-        int actual = cli.execute(line.split(" "));
+        int actual = cli.execute(
+                Stream.of(line.split(" ")).map(word -> word.replace(space, " ")).toArray(String[]::new));
         assertThat(actual).as("%s: %s", line, cli.err()).isEqualTo(exitCode);
         return cli;
     }
 
     public int execute(String... arguments) {
+        return execute(false, "", arguments);
+    }
+
+    /** Runs a command at a terminal, where the user types this. */
+    int answering(String typed, String line) {
+        return execute(true, typed, line.split(" "));
+    }
+
+    private int execute(boolean atTerminal, String typed, String... arguments) {
         Console console = new Console(
-                new ByteArrayInputStream(new byte[0]),
+                new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                false);
+                atTerminal);
         return new OttlaCli(console, arguments.length == 0 ? "" : arguments[0]).execute(arguments);
     }
 

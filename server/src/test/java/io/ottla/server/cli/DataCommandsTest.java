@@ -3,7 +3,7 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ottla.clients.admin.GroupPositions;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
 import java.nio.file.Path;
@@ -131,6 +131,7 @@ class DataCommandsTest {
             });
             open.commitTransaction();
         }
+        kafka(0, "group delete stuck");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(http(0, "cluster health")).contains("Nothing is wrong."));
         assertThat(http(0, "cluster health --json")).isEqualToIgnoringWhitespace("[]");

@@ -64,7 +64,7 @@ final class BrokerDescriber {
                 isSensitive(setting),
                 synonyms,
                 setting.map(Setting::type),
-                unprefixed.map(Setting::documentation));
+                unprefixed.map(ConfigDescriber::documentation));
     }
 
     /**

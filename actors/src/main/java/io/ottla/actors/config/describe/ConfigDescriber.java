@@ -123,7 +123,15 @@ public final class ConfigDescriber {
                 setting.sensitive(),
                 synonyms,
                 Optional.of(setting.type()),
-                Optional.of(setting.documentation()));
+                Optional.of(documentation(setting)));
+    }
+
+    /** The commands and the console know a setting without effect by the first line. */
+    static String documentation(Setting setting) {
+        return (setting.effect().isEffective()
+                        ? ""
+                        : "It has no effect in Ottla. " + setting.effect().reason() + "\n")
+                + setting.documentation();
     }
 
     /** The values that a setting inherits, highest precedence first. */

@@ -20,6 +20,9 @@ const toast = createStore('');
  */
 export const confirmChange = (change) => pending.set(change);
 
+/** Shows what the user must read after a change. It stays until it is closed. */
+export const showResult = (title, view) => pending.set({ title, view });
+
 /** A native modal dialog, which traps the focus and closes on Escape. */
 export function Modal({ title, wide, onClose, children }) {
   const element = useRef();
@@ -83,6 +86,11 @@ function Confirmation({ change }) {
   );
 }
 
+function Result({ change }) {
+  const close = () => pending.get() === change && pending.set(null);
+  return h(Modal, { title: change.title, onClose: close }, change.view, h('footer.row', null, button('Close', close)));
+}
+
 export function Overlays() {
   const change = pending.use();
   const message = toast.use();
@@ -92,5 +100,5 @@ export function Overlays() {
     const timer = setTimeout(() => toast.set(''), TOAST_MS);
     return () => clearTimeout(timer);
   }, [message]);
-  return [change && h(Confirmation, { key: change.title, change }), h('div.toast', { role: 'status' }, message)];
+  return [change && h(change.run ? Confirmation : Result, { key: change.title, change }), h('div.toast', { role: 'status' }, message)];
 }

@@ -8,6 +8,7 @@ import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
+import io.ottla.registry.state.VersionKey;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import java.util.Map.Entry;
@@ -36,13 +37,29 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
     @Override
     public Entry latest(String subject) {
         return find("subject " + subject, () -> {
-            SubjectName name = SubjectName.of(subject);
-            // Whether a subject exists is known only to those who may use it.
-            if (!rights.may(AclOperation.WRITE, SubjectRights.resource(name))) {
-                rights.require(AclOperation.READ, SubjectRights.resource(name));
-            }
+            SubjectName name = usable(subject);
             return RegistryFormats.ask(registry, image -> image.latest(image.aliased(name)));
         });
+    }
+
+    @Override
+    public Entry version(String subject, int version) {
+        return find("version " + version + " of " + subject, () -> {
+            SubjectName name = usable(subject);
+            return RegistryFormats.ask(
+                    registry,
+                    image -> image.version(new VersionKey(image.aliased(name), version))
+                            .filter(found -> !found.deleted()));
+        });
+    }
+
+    /** Whether a subject exists is known only to those who may use it. */
+    private SubjectName usable(String subject) {
+        SubjectName name = SubjectName.of(subject);
+        if (!rights.may(AclOperation.WRITE, SubjectRights.resource(name))) {
+            rights.require(AclOperation.READ, SubjectRights.resource(name));
+        }
+        return name;
     }
 
     private Entry find(String what, Supplier<Optional<SchemaVersion>> lookup) {

@@ -3,7 +3,7 @@ package io.ottla.http.rest.v3;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.clients.admin.QueueCounts;
+import io.ottla.admin.group.QueueCounts;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;

@@ -30,10 +30,10 @@ final class AvroMeanings {
 
     private AvroMeanings() {}
 
-    /** The name of a valid logical type; empty text without one. */
+    /** The name of a valid logical type, or of the one that equals a time of Debezium; empty text without one. */
     static String name(Schema type) {
         LogicalType logical = type.getLogicalType();
-        return logical == null ? "" : logical.getName();
+        return logical == null ? DebeziumTypes.time(type) : logical.getName();
     }
 
     static boolean isUuid(Schema type) {

@@ -57,7 +57,7 @@ final class AvroReader {
         }
         AvroSize.takeOne(type, size);
         return switch (type.getType()) {
-            case RECORD -> fields(type, depth + 1);
+            case RECORD -> DebeziumTypes.show(type, fields(type, depth + 1));
             case UNION -> union(type, depth);
             case ARRAY -> items(type.getElementType(), depth + 1);
             case MAP -> entries(type.getValueType(), depth + 1);

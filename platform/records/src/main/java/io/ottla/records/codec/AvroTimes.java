@@ -80,7 +80,10 @@ final class AvroTimes {
         Kind kind = kind(type);
         if (kind == null || value.isIntegralNumber()) {
             // A number in another unit, or a date without its hyphens, would mean a year with five digits.
-            if (kind != null && value.canConvertToLong() && mayNotBeMeant(type, kind, value.asLong())) {
+            if (kind != null
+                    && type.getLogicalType() != null
+                    && value.canConvertToLong()
+                    && mayNotBeMeant(type, kind, value.asLong())) {
                 throw UnfitData.expected(path, kind.example, value);
             }
             return OptionalLong.empty();

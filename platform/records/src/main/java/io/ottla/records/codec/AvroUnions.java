@@ -58,7 +58,9 @@ final class AvroUnions {
             case STRING -> value.isTextual();
             case ARRAY -> value.isArray();
             case RECORD ->
-                value.isObject() && value.properties().stream().allMatch(one -> type.getField(one.getKey()) != null);
+                value.isObject()
+                        ? value.properties().stream().allMatch(one -> type.getField(one.getKey()) != null)
+                        : DebeziumTypes.isDecimal(type) && Decimals.in(value).isPresent();
             case MAP -> value.isObject();
             case BYTES, FIXED -> AvroMeanings.mayBe(type, value);
             case UNION -> false;

@@ -48,7 +48,7 @@ final class AvroWriter {
 
     private void value(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
         switch (type.getType()) {
-            case RECORD -> fields(type, value, path, out);
+            case RECORD -> fields(type, DebeziumTypes.fields(type, value, path), path, out);
             case UNION -> union(type, value, path, out);
             case ARRAY -> items(type.getElementType(), value, path, out);
             case MAP -> entries(type.getValueType(), value, path, out);

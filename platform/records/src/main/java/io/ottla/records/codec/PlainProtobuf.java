@@ -74,7 +74,7 @@ final class PlainProtobuf implements PlainCodec {
                         + all.stream().map(Descriptor::getFullName).toList()));
     }
 
-    private static Stream<Descriptor> withNested(Descriptor type) {
+    static Stream<Descriptor> withNested(Descriptor type) {
         return type.getOptions().getMapEntry()
                 ? Stream.empty()
                 : Stream.concat(Stream.of(type), type.getNestedTypes().stream().flatMap(PlainProtobuf::withNested));

@@ -58,6 +58,7 @@ public final class JsonLines {
             ObjectNode decoding = line.putObject("decoding");
             decoding.set("key", decoding(shown.key()));
             decoding.set("value", decoding(shown.value()));
+            LineEdits.addChecksums(line);
         }
         return JsonData.text(line);
     }

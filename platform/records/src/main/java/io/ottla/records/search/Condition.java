@@ -17,11 +17,6 @@ record Condition(String part, List<String> path, List<String> camelPath, String 
     private static final Pattern INDEX = Pattern.compile("\\d{1,9}");
     private static final int MAX_LISTED = 12;
 
-    /** Conditions that are joined by "and". */
-    static List<Condition> parseAll(String text) {
-        return ConditionParser.parse(text);
-    }
-
     /** Protobuf's JSON has the names of the schema in camel case. */
     static Condition of(String part, List<String> path, String operator, Operand wanted) {
         List<String> camelPath = path.stream()
@@ -37,6 +32,19 @@ record Condition(String part, List<String> path, List<String> camelPath, String 
     boolean holdsFor(JsonNode root) {
         List<String> steps = stepsIn(root);
         return operator.equals("!=") ? !any(root, steps, this::isEqual) : any(root, steps, this::compares);
+    }
+
+    /** Whether the field is there, and its order beside the value is unknown although it is asked for. */
+    boolean cannotCompare(JsonNode root) {
+        boolean ordered = operator.startsWith("<") || operator.startsWith(">");
+        return !operator.equals("~")
+                && any(
+                        root,
+                        stepsIn(root),
+                        field -> !field.isNull()
+                                && !field.isMissingNode()
+                                && wanted.orderOf(field).isEmpty()
+                                && (ordered || wanted.meetsTimeWithNumber(field)));
     }
 
     /** What the data has in place of the field; empty if it has the field. */

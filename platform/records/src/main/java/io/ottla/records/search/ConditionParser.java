@@ -5,11 +5,18 @@ import io.ottla.records.codec.UnfitData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Reads conditions that are joined by "and", from left to right. Its time grows only with the text's length (safety rule X1). */
+/** Reads conditions that are joined by "and" and "or", from left to right. Its time grows only with the text's length (safety rule X1). */
 final class ConditionParser {
     private static final List<String> OPERATORS = List.of("==", "!=", "<=", ">=", "=", "<", ">", "~");
     private static final List<String> JOINS = List.of("and", "&&");
+
+    /** An "or" that no field and operator follow is part of a value. */
+    private static final Pattern OR = Pattern.compile(
+            "(?i:or|\\|\\|)(?=\\s++(?:\"(?:[^\"\\\\]|\\\\.)*+\"|'[^']*+'|[^\\s=<>~!\"'])++\\s*+(?:[=<>~]|!=))");
+
     private static final Set<String> PARTS = Set.of("key", "value", "headers");
     private static final String SPACES = " \t\n\013\f\r";
     private static final String QUOTES = "\"'";
@@ -20,23 +27,38 @@ final class ConditionParser {
     private int start;
 
     private int at;
+    private boolean passedOr;
 
     private ConditionParser(String text) {
         this.text = text;
     }
 
-    /** Throws {@link UnfitData} that quotes the text from the first malformed condition on. */
-    static List<Condition> parse(String text) {
+    /**
+     * The alternatives, each with the conditions that must all hold. Throws {@link UnfitData} that quotes the text from the first
+     * malformed condition on.
+     */
+    static List<List<Condition>> parse(String text) {
         ConditionParser parser = new ConditionParser(text);
-        List<Condition> all = new ArrayList<>();
+        List<List<Condition>> alternatives = new ArrayList<>(List.of(new ArrayList<>()));
+        boolean bracketed = false;
         while (parser.at < text.length()) {
-            all.add(parser.condition());
+            parser.skipSpaces();
+            bracketed |= parser.isAt("(");
+            alternatives.get(alternatives.size() - 1).add(parser.condition());
+            if (parser.passedOr) {
+                alternatives.add(new ArrayList<>());
+            }
         }
-        return all;
+        if (bracketed && alternatives.size() > 1) {
+            throw new UnfitData(
+                    "conditions take no parentheses; 'and' binds first, so write a = 1 and c = 3 or b = 2 and c = 3");
+        }
+        return alternatives;
     }
 
     private Condition condition() {
         start = at;
+        passedOr = false;
         skipSpaces();
         List<String> steps = field();
         skipSpaces();
@@ -126,11 +148,17 @@ final class ConditionParser {
         return text.substring(first, end);
     }
 
-    /** Passes spaces, and an "and" that another condition follows. Returns whether the condition ends there. */
+    /** Passes spaces, and an "and" or an "or" that another condition follows. Returns whether the condition ends there. */
     private boolean passesEnd() {
         int first = at;
         skipSpaces();
         if (at == text.length()) {
+            return true;
+        }
+        Matcher or = OR.matcher(text).region(at, text.length());
+        if (at > first && or.lookingAt()) {
+            at = or.end();
+            passedOr = true;
             return true;
         }
         if (at == first || !isJoin() || endsAfterJoin()) {
@@ -185,6 +213,6 @@ final class ConditionParser {
     private UnfitData malformed() {
         return new UnfitData("'" + text.substring(start).strip()
                 + "' is no condition; write FIELD OPERATOR VALUE, such as customer.id = 5,"
-                + " with one of = != < <= > >= ~, and join conditions with 'and'");
+                + " with one of = != < <= > >= ~, and join conditions with 'and' or 'or'");
     }
 }

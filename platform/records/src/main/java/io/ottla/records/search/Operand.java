@@ -25,6 +25,9 @@ final class Operand {
     private static final Pattern WITH_COMMA = Pattern.compile("[-+]?[\\d.]+,[\\d.,]+");
     private static final Pattern OTHER_FIGURES = Pattern.compile("[-+]?\\d[-\\d.,/_ ']*|\\d{4}-\\d\\d-\\d\\d.*");
 
+    private static final double FEWEST_MILLIS = 1e10;
+    private static final double MOST_MILLIS = 2.535e14;
+
     private final String text;
     private final boolean quoted;
     private final Optional<BigDecimal> number;
@@ -65,20 +68,34 @@ final class Operand {
     OptionalInt orderOf(JsonNode field) {
         String own = text(field);
         if (number.isPresent()) {
-            return number(own).stream()
-                    .mapToInt(one -> one.compareTo(number.get()))
-                    .findFirst();
+            Optional<Integer> order = number(own)
+                    .map(one -> one.compareTo(number.get()))
+                    .or(() -> time(own).flatMap(at -> epochMillis(number.get()).map(at::compareTo)));
+            return order.stream().mapToInt(Integer::intValue).findFirst();
         }
         if (time.isPresent()) {
-            Optional<Instant> at = field.isIntegralNumber() && field.canConvertToLong()
-                    ? Optional.of(Instant.ofEpochMilli(field.asLong()))
-                    : time(own);
+            Optional<Instant> at = time(own).or(() -> number(own).flatMap(Operand::epochMillis));
             boolean wholeDay = !text.contains(":");
             return at.stream()
                     .mapToInt(one -> (wholeDay ? one.truncatedTo(ChronoUnit.DAYS) : one).compareTo(time.get()))
                     .findFirst();
         }
         return field.isNumber() && !own.equals(text) ? OptionalInt.empty() : OptionalInt.of(own.compareTo(text));
+    }
+
+    /** Whether one of the two is a time, and the other a number. */
+    boolean meetsTimeWithNumber(JsonNode field) {
+        String own = text(field);
+        return (time.isPresent() && number(own).isPresent())
+                || (number.isPresent() && time(own).isPresent());
+    }
+
+    /** Empty for a number that is likely in another unit: seconds would mean early 1970, and microseconds a year with five digits. */
+    private static Optional<Instant> epochMillis(BigDecimal number) {
+        double size = Math.abs(number.doubleValue());
+        return size == 0 || (size >= FEWEST_MILLIS && size <= MOST_MILLIS)
+                ? Optional.of(Instant.ofEpochMilli(number.longValue()))
+                : Optional.empty();
     }
 
     private static Optional<BigDecimal> number(String text) {

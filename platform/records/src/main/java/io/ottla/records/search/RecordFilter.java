@@ -39,13 +39,17 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     private final RecordDecoder decoder;
     private final Optional<String> key;
     private final Optional<Wanted> text;
-    private final List<Condition> conditions;
+
+    /** For each text, its alternatives with their conditions. */
+    private final List<List<List<Condition>>> conditions;
 
     /** The conditions whose field a record had. */
     private final Set<Condition> seen = new HashSet<>();
 
     private final Map<Condition, String> absences = new LinkedHashMap<>();
     private long undecoded;
+    private long incomparable;
+    private boolean metIncomparable;
 
     /**
      * A text in the forms that it may have.
@@ -100,7 +104,8 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         }
         conditions = where.stream()
                 .map(String::strip)
-                .flatMap(one -> Condition.parseAll(one).stream())
+                .filter(one -> !one.isEmpty())
+                .map(ConditionParser::parse)
                 .toList();
     }
 
@@ -112,6 +117,11 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     /** How many rejected records could not be decoded, so that they may match after all. */
     public long undecoded() {
         return undecoded;
+    }
+
+    /** How many rejected records have a field that a condition cannot compare with its value, such as a time in epoch seconds. */
+    public long incomparable() {
+        return incomparable;
     }
 
     /** Names a field of a condition that no record had, because it may be mistyped. */
@@ -144,6 +154,7 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
 
     private boolean hasContent(ConsumerRecord<byte[], byte[]> record) {
         ShownRecord shown = decoder.show(record);
+        metIncomparable = false;
         for (Payload keyReading : decoder.readings(record, true, shown.key())) {
             for (Payload valueReading : decoder.readings(record, false, shown.value())) {
                 ShownRecord read = shown.with(keyReading, valueReading);
@@ -153,6 +164,7 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
             }
         }
         undecoded += shown.hasProblem() ? 1 : 0;
+        incomparable += metIncomparable ? 1 : 0;
         return false;
     }
 
@@ -193,8 +205,10 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
 
     private boolean meetsConditions(ShownRecord shown) {
         Map<String, JsonNode> parts = new HashMap<>();
+        Predicate<Condition> holds = one -> holds(one, parts.computeIfAbsent(one.part(), name -> part(shown, name)));
         return conditions.stream()
-                .allMatch(one -> holds(one, parts.computeIfAbsent(one.part(), name -> part(shown, name))));
+                .allMatch(alternatives ->
+                        alternatives.stream().anyMatch(all -> all.stream().allMatch(holds)));
     }
 
     private boolean holds(Condition condition, JsonNode data) {
@@ -204,7 +218,9 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
                 absences.remove(condition);
             });
         }
-        return condition.holdsFor(data);
+        boolean holds = condition.holdsFor(data);
+        metIncomparable |= !holds && condition.cannotCompare(data);
+        return holds;
     }
 
     private static JsonNode part(ShownRecord shown, String name) {

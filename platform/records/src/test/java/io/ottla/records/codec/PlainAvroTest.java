@@ -43,6 +43,11 @@ class PlainAvroTest {
             {'type':'long','logicalType':'local-timestamp-micros'} | '1970-01-02T00:00:00' | 86400000000
             {'type':'fixed','name':'D','size':12,'logicalType':'duration'} | {'months':97,'days':0,'milliseconds':0} | 'a\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000\\u0000'
             {'type':'fixed','name':'U','size':16,'logicalType':'uuid'} | '61616161-6161-6161-6161-616161616162' | 'aaaaaaaaaaaaaaab'
+            {'type':'int','connect.name':'io.debezium.time.Date'} | '2026-12-26' | 20813
+            {'type':'long','connect.name':'io.debezium.time.MicroTime'} | '00:00:01' | 1000000
+            {'type':'long','connect.name':'io.debezium.time.MicroTimestamp'} | '1970-01-02T00:00:00' | 86400000000
+            {'type':'long','connect.name':'io.debezium.time.Date'} | 20813 | 20813
+            ['null',{'type':'record','name':'io.debezium.data.VariableScaleDecimal','fields':[{'name':'scale','type':'int'},{'name':'value','type':'bytes'}]}] | 123.45 | {'io.debezium.data.VariableScaleDecimal':{'scale':2,'value':'09'}}
             'bytes' | {'base64':'/wA='} | '\\u00ff\\u0000'
             'bytes' | 'ä' | '\\u00c3\\u00a4'
             'float' | 0.1 | 0.1

@@ -51,6 +51,14 @@ class RecordFilterTest {
             key = 1005 | true
             headers.retry.count >= 2 | true
             headers.other != null | false
+            id = 6 or id = 5 | true
+            id = 6 OR id = 7 | false
+            id = 5 or id = 6 and city = Bonn | true
+            id = 6 and city = Köln or city = Bonn | false
+            city = "Bonn" or "a.b" = true | true
+            city = Bonn or Köln | false
+            at = 1798279200000 | true
+            at > 1798279200000 | false
             """)
     void comparesFields(String where, boolean matches) {
         ConsumerRecord<byte[], byte[]> record =
@@ -66,7 +74,7 @@ class RecordFilterTest {
                 "id",
                 "id =",
                 "= 5",
-                "id = 5 or id = 6",
+                "id = '5' or 6",
                 "id = 5 and city",
                 "id = 5 and",
                 "id <> 5",
@@ -75,6 +83,27 @@ class RecordFilterTest {
             })
     void refusesWhatIsNoCondition(String where) {
         assertThatThrownBy(() -> filter(null, null, where)).hasMessageContaining("is no condition");
+    }
+
+    @Test
+    void refusesParenthesesAroundAlternatives() {
+        assertThatThrownBy(() -> filter(null, null, "(id = 5 or id = 6) and city = Bonn"))
+                .hasMessageContaining("no parentheses");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1798279200, at < 2026-01-01",
+        "1798279200000000, at > 2027-06-01",
+        "true, at > 5",
+        "1798279200, at = 2026-12-26"
+    })
+    void countsTheFieldsThatItCannotCompare(String field, String where) {
+        RecordFilter filter = filter(null, null, where);
+
+        assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes("{\"at\":" + field + "}"))))
+                .isFalse();
+        assertThat(filter.incomparable()).isOne();
     }
 
     @Test

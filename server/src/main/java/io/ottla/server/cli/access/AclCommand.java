@@ -1,6 +1,6 @@
 package io.ottla.server.cli.access;
 
-import io.ottla.clients.admin.TopicReaders;
+import io.ottla.admin.access.TopicReaders;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
@@ -71,6 +71,7 @@ public final class AclCommand extends CommandGroup {
     @Command(name = "delete", description = "Delete the matching ACLs that allow, or with --deny those that deny.")
     void delete(@Mixin AclSelection selection, @Mixin ClusterOptions cluster, @Mixin OutputOptions output) {
         Predicate<AclBinding> filter = selection.deletionFilter();
+        cluster.name().announce(console);
         try (Admin admin = cluster.admin()) {
             List<AclBindingFilter> exact =
                     find(admin, filter).stream().map(AclBinding::toFilter).toList();

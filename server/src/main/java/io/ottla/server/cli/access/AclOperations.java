@@ -1,6 +1,6 @@
 package io.ottla.server.cli.access;
 
-import io.ottla.clients.admin.AclRules;
+import io.ottla.admin.access.AclRules;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.output.Words;
 import java.util.EnumSet;

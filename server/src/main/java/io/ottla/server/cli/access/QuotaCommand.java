@@ -1,6 +1,6 @@
 package io.ottla.server.cli.access;
 
-import io.ottla.clients.admin.Quotas;
+import io.ottla.admin.access.Quotas;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -79,6 +79,7 @@ public final class QuotaCommand extends CommandGroup {
             @Mixin QuotaEntityOptions options,
             @Mixin ClusterOptions cluster) {
         ClientQuotaEntity entity = options.required();
+        cluster.name().announce(console);
         try (Admin admin = cluster.admin()) {
             Set<String> present = new Quotas(admin)
                     .list().stream()

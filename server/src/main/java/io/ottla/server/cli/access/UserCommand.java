@@ -1,6 +1,6 @@
 package io.ottla.server.cli.access;
 
-import io.ottla.clients.admin.Users;
+import io.ottla.admin.access.Users;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.EachOf;
@@ -83,6 +83,7 @@ public final class UserCommand extends CommandGroup {
     void delete(
             @Parameters(arity = "1..*", paramLabel = "USER", description = "The users.") List<String> names,
             @Mixin ClusterOptions cluster) {
+        cluster.name().announce(console);
         try (Admin admin = cluster.admin()) {
             EachOf.run(names, name -> {
                 new Users(admin).delete(name, credentials(admin, cluster, name));

@@ -1,7 +1,7 @@
 package io.ottla.server.cli.cluster;
 
 import io.ottla.actors.metadata.ReplicaListing;
-import io.ottla.clients.admin.Visibility;
+import io.ottla.admin.Visibility;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;

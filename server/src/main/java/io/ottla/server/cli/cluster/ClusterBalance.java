@@ -4,10 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.BalanceText;
-import io.ottla.actors.controller.state.balance.BalanceRun;
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.controller.state.balance.DirectoryName;
-import io.ottla.clients.admin.BalanceOrders;
+import io.ottla.admin.balance.BalanceOrders;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import java.time.Duration;
@@ -79,17 +77,8 @@ public final class ClusterBalance {
         }
     }
 
-    /** Gives one of the orders that {@link BalanceRun} names. */
-    void order(String order, String argument) {
-        orders.order(order, argument);
-    }
-
-    void setMode(Mode mode) {
-        orders.setMode(mode.label());
-    }
-
-    void cancel(BalanceStatus before) {
-        orders.cancel(before.mode());
+    BalanceOrders orders() {
+        return orders;
     }
 
     public static void pause() {

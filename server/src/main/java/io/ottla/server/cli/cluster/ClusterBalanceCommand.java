@@ -1,10 +1,10 @@
 package io.ottla.server.cli.cluster;
 
 import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.controller.state.balance.DirectoryName;
 import io.ottla.actors.controller.state.balance.PauseReason;
+import io.ottla.admin.balance.BalanceOrders;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -99,9 +99,13 @@ final class ClusterBalanceCommand implements Callable<Integer> {
             ClusterBalance balance = new ClusterBalance(admin);
             // Nothing is changed in a cluster that cannot show its plan.
             BalanceStatus before = balance.status();
-            mode.ifPresent(balance::setMode);
+            mode.map(Mode::label).ifPresent(balance.orders()::setMode);
             BalanceStatus status = act(balance, before);
             output.print(console.out(), status, out -> print(out, status));
+        } catch (BalanceOrders.Off off) {
+            throw new CommandFailure(
+                    "the balancer is off; turn it on with: " + cluster.command("cluster", "balance", "--mode", "plan"),
+                    off);
         } catch (InvalidTopicException | UnknownTopicOrPartitionException | TopicAuthorizationException unknown) {
             throw new CommandFailure(
                     "a node has no balancer: upgrade all nodes first, or check that --bootstrap names an Ottla cluster",
@@ -125,9 +129,9 @@ final class ClusterBalanceCommand implements Callable<Integer> {
             return cancel(balance, before);
         }
         if (action.unpin != null) {
-            balance.order(BalanceRun.UNPIN, action.unpin);
+            balance.orders().unpin(action.unpin);
         } else if (action.uncordon != null) {
-            balance.order(BalanceRun.UNCORDON, action.uncordon);
+            balance.orders().uncordon(action.uncordon);
         } else if (action.mode == null) {
             return before;
         }
@@ -135,24 +139,20 @@ final class ClusterBalanceCommand implements Callable<Integer> {
     }
 
     private BalanceStatus move(ClusterBalance balance, BalanceStatus before) {
-        if (before.mode().equals(Mode.OFF.label())) {
-            throw new CommandFailure(
-                    "the balancer is off; turn it on with: " + cluster.command("cluster", "balance", "--mode", "plan"));
-        }
         BalanceWait wait = new BalanceWait(balance, cluster, console, timeoutSeconds);
         String directory = action.drain;
         if (directory == null) {
-            balance.order(BalanceRun.EXECUTE, "");
+            balance.orders().execute(before.mode());
             return timeoutSeconds == 0 ? balance.status() : wait.forRun(before);
         }
-        balance.order(BalanceRun.DRAIN, directory);
+        balance.orders().drain(before.mode(), directory);
         return timeoutSeconds == 0
                 ? balance.status()
                 : wait.forDrain(DirectoryName.parse(directory).orElseThrow());
     }
 
     private BalanceStatus cancel(ClusterBalance balance, BalanceStatus before) {
-        balance.cancel(before);
+        balance.orders().cancel(before.mode());
         if (before.mode().equals(Mode.AUTO.label())) {
             console.err()
                     .println("the mode is plan now; to balance automatically again, run: "

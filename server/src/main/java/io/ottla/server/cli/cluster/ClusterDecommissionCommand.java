@@ -111,7 +111,7 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
         });
         String losses = String.join("\n", preview.losses());
         if (!losses.isEmpty() && console.errIsTerminal()) {
-            confirmation.require(console, losses, String.valueOf(id));
+            confirmation.require(console, cluster.name(), losses, String.valueOf(id));
         } else if (!losses.isEmpty()) {
             console.err().println(losses);
         }

@@ -1,8 +1,8 @@
 package io.ottla.server.cli.cluster;
 
-import io.ottla.clients.admin.DeadLetterTopic;
-import io.ottla.clients.admin.Settings;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Settings;
+import io.ottla.admin.Units;
+import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -133,8 +133,10 @@ public final class SettingCommand extends CommandGroup {
         }
         Map<String, String> plain = Units.expand(values);
         scope.with(cluster, settings -> {
-            plain.forEach((name, value) -> confirm(confirmation, name, value));
+            plain.forEach((name, value) -> confirm(confirmation, cluster, name, value));
+            List<String> idle = settings.withoutEffect(plain.keySet());
             settings.set(plain);
+            idle.forEach(warning -> console.err().println("warning: " + warning));
         });
         console.out().println("set " + Words.count(values.size(), "setting") + " of " + scope.owner());
         String letters = values.getOrDefault(DeadLetterTopic.SETTING, "").strip();
@@ -156,13 +158,15 @@ public final class SettingCommand extends CommandGroup {
             @Mixin Confirmation confirmation,
             @Mixin ClusterOptions cluster) {
         scope.with(cluster, settings -> {
-            names.forEach(name -> confirm(confirmation, name, null));
+            names.forEach(name -> confirm(confirmation, cluster, name, null));
             settings.unset(names);
         });
         console.out().println("unset " + Words.count(names.size(), "setting") + " of " + scope.owner());
     }
 
-    private void confirm(Confirmation confirmation, String name, @Nullable String value) {
-        Settings.loss(name, value).ifPresent(loss -> confirmation.require(console, loss, name));
+    private void confirm(Confirmation confirmation, ClusterOptions cluster, String name, @Nullable String value) {
+        Settings.loss(name, value)
+                .filter(loss -> name.startsWith("log."))
+                .ifPresent(loss -> confirmation.require(console, cluster.name(), loss, name));
     }
 }

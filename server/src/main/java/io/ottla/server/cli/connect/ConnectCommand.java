@@ -102,6 +102,7 @@ public final class ConnectCommand extends CommandGroup {
 
     @Command(name = "delete", description = "Delete a connector and keep its offsets.")
     void delete(@Mixin Named connector) {
+        connector.api.name().announce(console);
         change(connector, "DELETE", "", "deleted");
     }
 
@@ -113,6 +114,9 @@ public final class ConnectCommand extends CommandGroup {
             @Option(names = "--reset", description = "Delete all its offsets.") boolean reset) {
         if (file != null && reset) {
             throw new UsageError("use either --alter or --reset");
+        }
+        if (file != null || reset) {
+            connector.api.name().announce(console);
         }
         if (file == null && !reset) {
             JsonOutput.print(console.out(), connector.send("GET", "/offsets", ""));

@@ -1,7 +1,7 @@
 package io.ottla.server.cli.dev;
 
 import io.ottla.actors.metadata.security.FirstUser;
-import io.ottla.clients.admin.Users;
+import io.ottla.admin.access.Users;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.PemFiles;
 import io.ottla.server.cli.command.Await;

@@ -5,11 +5,11 @@ import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.HttpPortOptions;
 import io.ottla.server.cli.options.JsonService;
 import io.ottla.server.cli.output.Console;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,22 +17,12 @@ import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Asks a node's HTTP port how a share group's partitions stand at their leaders. Kafka's protocol has no request for that. */
 final class DeliveryOptions {
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            description =
-                    "The HTTP port of a node, for a share group's held records and stalls (default: that of a local node, if the brokers are the default).")
-    private @Nullable String url;
-
-    @Option(
-            names = "--http-config",
-            paramLabel = "FILE",
-            description = "Credentials and trust, in the format of --registry-config.")
-    private @Nullable Path config;
+    @Mixin
+    private HttpPortOptions port;
 
     /** One partition at its leader. Dead letters count as written since the leader last loaded the partition's state. */
     record Deliveries(
@@ -67,18 +57,15 @@ final class DeliveryOptions {
     }
 
     private JsonNode ask(ClusterOptions cluster, Admin admin, String group) {
-        if (url == null && !cluster.isDefault()) {
-            throw new CommandFailure("name a node's HTTP port with --url URL");
-        }
-        String address = cluster.credentials().url(url);
-        JsonService service = new JsonService(
-                "console API", "--url", address, cluster.credentials().forHttp(address, config));
+        JsonService service = port.beside(cluster, "console API")
+                .orElseThrow(() -> new CommandFailure("name a node's HTTP port with --url URL"));
         JsonNode answer = service.json(service.send(
                 "GET", "/console/api/group/deliveries?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8), ""));
         if (!answer.path("cluster_id")
                 .asText()
                 .equals(Await.result(admin.describeCluster().clusterId()))) {
-            throw new CommandFailure(address + " belongs to another cluster; name a node of this one with --url URL");
+            throw new CommandFailure(
+                    service.url() + " belongs to another cluster; name a node of this one with --url URL");
         }
         return answer;
     }

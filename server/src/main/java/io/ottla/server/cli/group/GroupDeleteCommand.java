@@ -5,7 +5,9 @@ import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.EachOf;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.output.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -25,6 +27,9 @@ final class GroupDeleteCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
+    @Mixin
+    private Confirmation confirmation;
+
     @Parameters(arity = "1..*", paramLabel = "GROUP", description = "The groups.")
     private List<String> names;
 
@@ -35,6 +40,12 @@ final class GroupDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Admin admin = cluster.admin()) {
+            confirmation.ask(
+                    console,
+                    cluster.name(),
+                    "The offsets of " + Words.oneLine(String.join(", ", names))
+                            + " will be lost. Consumers then start where auto.offset.reset says.",
+                    String.join(" ", names));
             Map<String, KafkaFuture<Void>> results =
                     admin.deleteConsumerGroups(names).deletedGroups();
             EachOf.run(names, name -> delete(name, Present.in(results, name)));

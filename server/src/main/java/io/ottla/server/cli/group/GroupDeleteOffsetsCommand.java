@@ -1,6 +1,6 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.clients.admin.GroupPositions;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Confirmation;
@@ -61,6 +61,7 @@ final class GroupDeleteOffsetsCommand implements Callable<Integer> {
             table.print(console.out());
             confirmation.require(
                     console,
+                    cluster.name(),
                     "These offsets will be lost. The group then starts where " + (positions.shared() ? "share." : "")
                             + "auto.offset.reset says.",
                     group);

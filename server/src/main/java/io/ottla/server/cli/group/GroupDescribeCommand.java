@@ -1,9 +1,9 @@
 package io.ottla.server.cli.group;
 
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.QueueCounts;
+import io.ottla.admin.group.StreamsTopics;
 import io.ottla.clients.ClusterClients;
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.QueueCounts;
-import io.ottla.clients.admin.StreamsTopics;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;

@@ -1,10 +1,10 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.clients.admin.DeadLetterTopic;
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.GroupPositions;
-import io.ottla.clients.admin.PartitionLag;
-import io.ottla.clients.admin.QueueCounts;
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.PartitionLag;
+import io.ottla.admin.group.QueueCounts;
+import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
 import io.ottla.server.cli.output.Table;

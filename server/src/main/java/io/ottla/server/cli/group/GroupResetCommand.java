@@ -1,13 +1,12 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.GroupPositions;
-import io.ottla.clients.admin.StreamsTopics;
+import io.ottla.admin.Times;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.GroupReset;
+import io.ottla.admin.group.ResetTarget;
 import io.ottla.server.cli.command.CommandFailure;
-import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
-import io.ottla.server.cli.options.Times;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
@@ -18,14 +17,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.LocalDateTime;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -97,26 +94,25 @@ final class GroupResetCommand implements Callable<Integer> {
                 .map(topic -> TopicSelection.parse("--topic", topic))
                 .toList();
         try (Admin admin = cluster.admin()) {
-            GroupPositions positions = Groups.ofIdle(admin, group, shared);
-            Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>(positions.offsets());
-            Set<String> internal = DescribedGroup.find(admin, group)
-                    .map(found -> StreamsTopics.of(admin, found).internal())
-                    .orElse(Set.of());
-            // The input that is read again fills the repartition topics anew.
-            committed.keySet().removeIf(partition -> internal.contains(partition.topic()));
-            List<Move> moves =
-                    plan(admin, partitions(admin, allTopics ? topicsOf(committed) : selections), target, positions);
+            GroupReset reset = new GroupReset(admin, group, shared);
+            reset.group().ifPresent(found -> Groups.requireIdle(found, shared));
+            GroupPositions positions = reset.positions();
+            GroupReset.Plan plan =
+                    reset.plan(partitions(admin, allTopics ? whole(reset.topics()) : selections), target);
+            List<Move> moves = plan.changes().stream()
+                    .map(one ->
+                            new Move(one.partition().topic(), one.partition().partition(), one.from(), one.to()))
+                    .toList();
             if (target instanceof ResetTarget.ToTime time) {
                 console.err().println(Times.understood(time.instant()));
             }
+            plan.warnings().forEach(console.err()::println);
             if (execute) {
+                cluster.name().announce(console);
                 keep(moves, positions);
                 positions.change(admin, offsets(moves), Set.of());
             }
             output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
-            if (!internal.isEmpty()) {
-                console.err().println(StreamsTopics.RESET_WARNING);
-            }
         }
         return 0;
     }
@@ -138,45 +134,17 @@ final class GroupResetCommand implements Callable<Integer> {
                         + cluster.command("group", "undo", file.toAbsolutePath().toString(), "--execute"));
     }
 
-    private List<TopicSelection> topicsOf(Map<TopicPartition, OffsetAndMetadata> committed) {
-        if (committed.isEmpty()) {
+    private List<TopicSelection> whole(List<String> names) {
+        if (names.isEmpty()) {
             throw new CommandFailure(
                     "group '" + group + "' has no offsets; check its name, or name a topic with --topic");
         }
-        return committed.keySet().stream()
-                .map(TopicPartition::topic)
-                .distinct()
-                .sorted()
-                .map(topic -> new TopicSelection(topic, List.of()))
-                .toList();
+        return names.stream().map(topic -> new TopicSelection(topic, List.of())).toList();
     }
 
     private List<TopicPartition> partitions(Admin admin, List<TopicSelection> selections) {
         Set<String> names = selections.stream().map(TopicSelection::topic).collect(Collectors.toSet());
         return TopicSelection.resolve(selections, Topics.describe(cluster, admin, names));
-    }
-
-    private static List<Move> plan(
-            Admin admin, List<TopicPartition> partitions, ResetTarget target, GroupPositions positions) {
-        Map<TopicPartition, Long> earliest = Topics.offsets(admin, partitions, OffsetSpec.earliest());
-        Map<TopicPartition, Long> latest = Topics.offsets(admin, partitions, OffsetSpec.latest());
-        Map<TopicPartition, Long> atInstant = target instanceof ResetTarget.ToTime time
-                ? Topics.offsets(
-                        admin,
-                        partitions,
-                        OffsetSpec.forTimestamp(time.instant().toEpochMilli()))
-                : Map.of();
-        return partitions.stream()
-                .map(partition -> {
-                    PartitionOffsets offsets = new PartitionOffsets(
-                            partition,
-                            positions.offset(partition),
-                            Present.in(earliest, partition),
-                            Present.in(latest, partition));
-                    long moved = offsets.moved(target, atInstant.getOrDefault(partition, -1L));
-                    return new Move(partition.topic(), partition.partition(), offsets.committed(), moved);
-                })
-                .toList();
     }
 
     private static Map<TopicPartition, OffsetAndMetadata> offsets(List<Move> moves) {
@@ -189,10 +157,6 @@ final class GroupResetCommand implements Callable<Integer> {
         moves.forEach(move ->
                 table.row(move.topic(), move.partition(), Words.orDash(move.committedOffset()), move.newOffset()));
         table.print(out);
-        if (ofShareGroup) {
-            console.err()
-                    .println("Every record from the new offsets on is delivered anew, even if it was acknowledged.");
-        }
         if (!execute) {
             console.err().println("Nothing was changed; add --execute to apply these offsets.");
         }

@@ -1,6 +1,6 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.clients.admin.GroupPositions;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
@@ -59,6 +59,7 @@ final class GroupUndoCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             GroupPositions positions = Groups.ofIdle(admin, undo.group(), Boolean.TRUE.equals(undo.shareGroup()));
             if (execute) {
+                cluster.name().announce(console);
                 putBack(admin, undo, positions);
             }
             List<Move> moves = undo.offsets().stream()

@@ -1,7 +1,7 @@
 package io.ottla.server.cli.group;
 
-import io.ottla.clients.admin.DescribedGroup;
-import io.ottla.clients.admin.GroupPositions;
+import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -27,17 +27,19 @@ final class Groups {
      */
     static GroupPositions ofIdle(Admin admin, String group, boolean shared) {
         Optional<DescribedGroup> described = DescribedGroup.find(admin, group).filter(found -> !found.isDead());
-        described.ifPresent(found -> {
-            if (found.isActive()) {
-                throw new CommandFailure("group '" + group + "' is " + found.state() + " with "
-                        + Words.count(found.members().size(), "member") + "; stop its consumers first");
-            }
-            if (shared && !found.isShared()) {
-                throw new CommandFailure("group '" + group + "' exists and is not a share group");
-            }
-        });
+        described.ifPresent(found -> requireIdle(found, shared));
         return GroupPositions.read(
                 admin, group, described.map(DescribedGroup::isShared).orElse(shared));
+    }
+
+    static void requireIdle(DescribedGroup group, boolean shared) {
+        if (group.isActive()) {
+            throw new CommandFailure("group '" + group.id() + "' is " + group.state() + " with "
+                    + Words.count(group.members().size(), "member") + "; stop its consumers first");
+        }
+        if (shared && !group.isShared()) {
+            throw new CommandFailure("group '" + group.id() + "' exists and is not a share group");
+        }
     }
 
     /** The failure of a command that was given a group that is not there. */

@@ -1,7 +1,8 @@
 package io.ottla.server.cli.group;
 
+import io.ottla.admin.Times;
+import io.ottla.admin.group.ResetTarget;
 import io.ottla.server.cli.command.UsageError;
-import io.ottla.server.cli.options.Times;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -112,6 +112,7 @@ public final class LinkCommand extends CommandGroup {
     void delete(
             @Mixin LinkOptions.Change link,
             @Option(names = "--force", description = "Fail over the topics that it still mirrors.") boolean force) {
+        link.api.cluster().announce(console);
         link.send("DELETE", "", "&force=" + force, "");
         confirm(link, link.dryRun ? "would delete" : "deleted");
     }
@@ -129,6 +130,9 @@ public final class LinkCommand extends CommandGroup {
                             description =
                                     "Also continue DIVERGED, GAP and STALE partitions. This deletes records here.")
                     boolean acceptLoss) {
+        if (acceptLoss) {
+            topics.link.api.cluster().announce(console);
+        }
         report(topics.link, topics.send("resume", "&accept_loss=" + acceptLoss));
     }
 
@@ -155,6 +159,7 @@ public final class LinkCommand extends CommandGroup {
 
     @Command(name = "failover", description = "Make topics writable at once. What is not copied yet stays behind.")
     void failover(@Mixin LinkOptions.OnTopics topics) {
+        topics.link.api.cluster().announce(console);
         reportDeparture(topics, topics.send("failover", ""));
     }
 
@@ -165,6 +170,7 @@ public final class LinkCommand extends CommandGroup {
                             names = "--confirm",
                             description = "Save the records that were never copied to TOPIC.cut, and truncate them.")
                     boolean confirmed) {
+        topics.link.api.cluster().announce(console);
         report(topics.link, topics.send("truncate-and-restore", "&confirm=" + confirmed));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.mirror.flow.settings.MirrorFile;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.ClusterName;
 import io.ottla.server.cli.options.ConnectOptions;
 import io.ottla.server.cli.options.JsonService;
 import io.ottla.server.cli.options.KeyValues;
@@ -28,6 +29,10 @@ final class LinkOptions {
 
     @Mixin
     OutputOptions output;
+
+    ClusterName cluster() {
+        return http.name();
+    }
 
     JsonNode get(String path) {
         return send("GET", path, "");

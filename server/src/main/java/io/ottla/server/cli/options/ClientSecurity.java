@@ -48,6 +48,14 @@ public final class ClientSecurity {
                         + quote(password) + ";");
     }
 
+    /** The user of the login, if the settings have one. */
+    public static Optional<String> user(Map<String, String> settings) {
+        return Optional.ofNullable(settings.get(JAAS))
+                .filter(jaas -> !jaas.strip().startsWith("${"))
+                .map(jaas -> loginOptions(jaas).get("username"))
+                .map(Object::toString);
+    }
+
     /** The login as {@code user:password}, if the settings have one. */
     static Optional<String> userInfo(Map<String, String> settings) {
         return Optional.ofNullable(settings.get(JAAS))

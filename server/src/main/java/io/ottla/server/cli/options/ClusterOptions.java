@@ -1,10 +1,13 @@
 package io.ottla.server.cli.options;
 
 import io.ottla.server.cli.command.Launcher;
+import io.ottla.server.cli.command.UsageError;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -14,14 +17,14 @@ import picocli.CommandLine.Option;
 
 /** The options that select a cluster and configure the Kafka client. */
 public final class ClusterOptions {
-    private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
+    static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
     private static final int REQUEST_TIMEOUT_MS = 10_000;
     private static final int API_TIMEOUT_MS = 15_000;
 
     @Option(
             names = {"-b", "--bootstrap", "--bootstrap-server"},
             paramLabel = "HOST:PORT",
-            description = "Comma-separated broker addresses (default: bootstrap.servers of the client config, else "
+            description = "Comma-separated broker addresses (default: those of the profile or the client config, else "
                     + DEFAULT_BOOTSTRAP + ").")
     private @Nullable String bootstrap;
 
@@ -31,6 +34,29 @@ public final class ClusterOptions {
     /** The brokers to ask first: those of the option, else those of the user's file, else the default. */
     String bootstrap() {
         return bootstrap != null ? bootstrap : credentials.brokers().orElse(DEFAULT_BOOTSTRAP);
+    }
+
+    /** The cluster of these brokers. */
+    public ClusterName name() {
+        return new ClusterName(credentials.profile().filter(name -> credentials.fitsProfile(bootstrap())), bootstrap());
+    }
+
+    /** The settings that a new profile keeps: those of the options alone, without the environment's. */
+    public Map<String, String> forProfile() {
+        credentials.ignoreVariables();
+        Map<String, String> settings = new HashMap<>(credentials.settings());
+        if (bootstrap == null && credentials.brokers().isEmpty()) {
+            throw new UsageError("name the brokers with --bootstrap HOST:PORT");
+        }
+        if (!credentials.fitsProfile(bootstrap())) {
+            settings.keySet().removeAll(Set.of(Profiles.URL, Profiles.REGISTRY));
+        }
+        settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
+        // The profile is used from other folders.
+        settings.replaceAll((name, value) -> name.endsWith("store.location") && !value.contains("${")
+                ? Path.of(value.strip()).toAbsolutePath().toString()
+                : value);
+        return settings;
     }
 
     /** Whether it addresses a node on this machine with the default ports. */

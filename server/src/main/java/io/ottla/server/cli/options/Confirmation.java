@@ -5,6 +5,7 @@ import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.LineSource;
+import io.ottla.server.cli.output.Words;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;
@@ -15,7 +16,7 @@ public final class Confirmation {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for the name. Needed in scripts.")
+            description = "Do not ask for the name.")
     private boolean yes;
 
     /**
@@ -23,8 +24,9 @@ public final class Confirmation {
      *
      * @param loss what will be lost, as a sentence
      */
-    public void require(Console console, String loss, String name) {
+    public void require(Console console, ClusterName cluster, String loss, String name) {
         console.out().flush();
+        console.err().println(cluster.sentence());
         console.err().println(loss);
         if (yes) {
             return;
@@ -32,9 +34,18 @@ public final class Confirmation {
         if (!console.errIsTerminal()) {
             throw new UsageError("nothing was changed; confirm at a terminal, or add --yes");
         }
-        console.err().print("Type " + name + " to go on: ");
-        if (!answer(console).equals(name.strip())) {
+        console.err().print("Type " + Words.oneLine(name) + " to go on: ");
+        if (!answer(console).equals(Words.oneLine(name).strip())) {
             throw new CommandFailure("the name differs; nothing was changed");
+        }
+    }
+
+    /** The same for a command that scripts run without {@code --yes}: it asks only a person. */
+    public void ask(Console console, ClusterName cluster, String loss, String name) {
+        if (console.isInteractive()) {
+            require(console, cluster, loss, name);
+        } else {
+            cluster.announce(console);
         }
     }
 

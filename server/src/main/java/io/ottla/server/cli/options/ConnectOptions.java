@@ -1,26 +1,16 @@
 package io.ottla.server.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import io.ottla.server.cli.command.CommandFailure;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Selects the HTTP port that a command of Connect, Streams or links calls. */
 public final class ConnectOptions {
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            description = "The HTTP port of any node (default: http://127.0.0.1:8080, or https with TLS settings).")
-    private @Nullable String url;
-
-    @Option(
-            names = "--http-config",
-            paramLabel = "FILE",
-            description = "Credentials and trust, in the format of --registry-config.")
-    private @Nullable Path config;
+    @Mixin
+    private HttpPortOptions port;
 
     @Mixin
     private CredentialOptions credentials;
@@ -44,8 +34,27 @@ public final class ConnectOptions {
     }
 
     public JsonService service(String name) {
-        String address = credentials.url(url);
-        if (url == null && !warned) {
+        return port.service(name, address(), credentials);
+    }
+
+    /** The cluster of that port. */
+    public ClusterName name() {
+        return new ClusterName(credentials.profile().filter(name -> port.typed().isEmpty()), address());
+    }
+
+    private String address() {
+        Optional<String> named = port.typed().or(() -> credentials.address(Profiles.URL, credentials.brokers()));
+        if (named.isEmpty()
+                && credentials.profile().isPresent()
+                && credentials
+                        .brokers()
+                        .filter(ClusterOptions.DEFAULT_BOOTSTRAP::equals)
+                        .isEmpty()) {
+            throw new CommandFailure(
+                    "the profile '" + credentials.profile().get() + "' has no URL for its brokers; give --url URL");
+        }
+        String address = credentials.url(named.orElse(null));
+        if (named.isEmpty() && !warned) {
             warned = true;
             credentials
                     .brokers()
@@ -55,7 +64,7 @@ public final class ConnectOptions {
                             .println("ottla: asking " + address + ", although the client config names the brokers at "
                                     + brokers + "; choose a node with --url URL"));
         }
-        return new JsonService(name, "--url", address, credentials.forHttp(address, config));
+        return address;
     }
 
     public static String path(String connector) {

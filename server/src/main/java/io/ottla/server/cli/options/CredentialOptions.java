@@ -9,11 +9,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -22,6 +26,13 @@ import picocli.CommandLine.Option;
 
 /** The login and TLS options of every command that calls a node, over the Kafka protocol or HTTP. */
 public final class CredentialOptions {
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description =
+                    "Take brokers, URL, registry and login from this profile (default: the environment variable OTTLA_PROFILE).")
+    private @Nullable String profile;
+
     @Option(
             names = "--client-config",
             paramLabel = "FILE",
@@ -38,7 +49,41 @@ public final class CredentialOptions {
     @Option(names = "--tls-ca", paramLabel = "FILE", description = "Use TLS and trust the certificates in a PEM file.")
     private @Nullable Path authority;
 
+    private boolean usesVariables = true;
+    private Set<String> brokersOfProfile = Set.of();
     private @Nullable Map<String, String> settings;
+
+    void ignoreVariables() {
+        usesVariables = false;
+    }
+
+    /** The profile in use. An option that names a profile or a file hides both variables. */
+    Optional<String> profile() {
+        return Optional.ofNullable(profile).or(() -> variable("OTTLA_PROFILE"));
+    }
+
+    private Optional<String> variable(String name) {
+        return Optional.ofNullable(
+                        usesVariables && profile == null && clientConfig == null ? System.getenv(name) : null)
+                .filter(value -> !value.isBlank());
+    }
+
+    /** False if these brokers replace those of the profile. They may be another cluster's. */
+    boolean fitsProfile(String brokers) {
+        var unused = settings();
+        return profile().isEmpty() || !Collections.disjoint(brokersOfProfile, hosts(brokers));
+    }
+
+    private static Set<String> hosts(String brokers) {
+        return Stream.of(brokers.split(",", -1))
+                .map(one -> one.strip().replaceFirst("^[\\w.-]+://", ""))
+                .collect(Collectors.toSet());
+    }
+
+    /** An address in the user's file, unless it is the profile's and the command has other brokers. */
+    Optional<String> address(String name, Optional<String> brokers) {
+        return setting(name).filter(found -> brokers.map(this::fitsProfile).orElse(true));
+    }
 
     /** The Kafka client settings. They are read once, so that a command prompts once. */
     Map<String, String> settings() {
@@ -68,6 +113,7 @@ public final class CredentialOptions {
     /** The given options, for a suggested command. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>();
+        profile().ifPresent(name -> arguments.addAll(List.of("--profile", name)));
         addFile(arguments, "--client-config", clientConfig);
         if (login != null) {
             arguments.addAll(List.of("--login", login));
@@ -87,8 +133,12 @@ public final class CredentialOptions {
 
     /** The credentials for a URL: those in the command's own HTTP file, or else the Kafka client's. */
     public RegistryCredentials forHttp(String url, @Nullable Path httpConfig) {
-        if (httpConfig != null) {
-            return RegistryAccess.of(httpConfig);
+        Optional<Path> own = Optional.ofNullable(httpConfig)
+                .or(() -> setting(Profiles.HTTP_CONFIG)
+                        .filter(file -> login == null)
+                        .map(Path::of));
+        if (own.isPresent()) {
+            return RegistryAccess.of(own.get());
         }
         Optional<String> userInfo = ClientSecurity.userInfo(settings());
         if (userInfo.isPresent()
@@ -104,13 +154,7 @@ public final class CredentialOptions {
         if (login == null && passwordFile != null) {
             throw new UsageError("--login-password-file needs --login USER");
         }
-        Map<String, String> all = new HashMap<>();
-        String inherited = System.getenv("OTTLA_CLIENT_CONFIG");
-        if (clientConfig != null) {
-            all.putAll(readProperties("--client-config", clientConfig));
-        } else if (inherited != null && !inherited.isBlank()) {
-            all.putAll(readProperties("OTTLA_CLIENT_CONFIG", Path.of(inherited)));
-        }
+        Map<String, String> all = readFiles();
         // The JDK takes its store types in any case, but Kafka's clients know PEM in capitals only.
         all.replaceAll(
                 (name, value) -> name.endsWith("store.type") && value.strip().equalsIgnoreCase("PEM") ? "PEM" : value);
@@ -125,6 +169,22 @@ public final class CredentialOptions {
         }
         if (ClientSecurity.usesSasl(all)) {
             Optional.ofNullable(all.get(ClientSecurity.JAAS)).ifPresent(ClientSecurity::loginOptions);
+        }
+        return all;
+    }
+
+    private Map<String, String> readFiles() {
+        Optional<String> inherited = variable("OTTLA_CLIENT_CONFIG");
+        if (inherited.isPresent() && profile().isPresent()) {
+            throw new UsageError(
+                    "both OTTLA_PROFILE and OTTLA_CLIENT_CONFIG are set; unset one, or choose with --profile or --client-config");
+        }
+        Map<String, String> all = new HashMap<>();
+        profile().ifPresent(name -> all.putAll(Profiles.ofUser().read(name)));
+        brokersOfProfile = hosts(all.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, ""));
+        inherited.ifPresent(file -> all.putAll(readProperties("OTTLA_CLIENT_CONFIG", Path.of(file))));
+        if (clientConfig != null) {
+            all.putAll(readProperties("--client-config", clientConfig));
         }
         return all;
     }

@@ -45,6 +45,15 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
                         new HttpRegistry(connection).latest(subject).id()));
     }
 
+    @Override
+    public Entry version(String subject, int version) {
+        String path = "/subjects/" + RegistryConnection.encode(subject) + "/versions/" + version;
+        return find(
+                "version " + version + " of " + subject,
+                connection -> entry(
+                        connection, subject, connection.get(path).path("id").asInt()));
+    }
+
     private Entry find(String what, Function<RegistryConnection, Entry> lookup) {
         try {
             return address.send(cluster, lookup);

@@ -17,19 +17,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say where a schema registry is. */
 public final class RegistryAddress {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final String IN_FILE = "schema.registry.url";
+    private static final String IN_FILE = Profiles.REGISTRY;
 
     @Option(
             names = {"--url", "--registry"},
             paramLabel = "URL",
             description =
-                    "The schema registry, which is a node's HTTP port (default: schema.registry.url of the client config;"
+                    "The schema registry, which is a node's HTTP port (default: that of the profile or the client config;"
                             + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
     private @Nullable String registry;
 
@@ -59,6 +60,11 @@ public final class RegistryAddress {
                 .orElse("");
     }
 
+    ClusterName name(CredentialOptions credentials) {
+        return new ClusterName(
+                credentials.profile().filter(name -> registry == null), url(credentials, credentials.brokers()));
+    }
+
     /** Asks the registry that belongs to these brokers. */
     <T> T send(ClusterOptions cluster, Function<RegistryConnection, T> request) {
         return send(cluster.credentials(), Optional.of(cluster.bootstrap()), request);
@@ -79,8 +85,12 @@ public final class RegistryAddress {
 
     /** This machine's registry may be another cluster's, whose ids mean other schemas. */
     String url(CredentialOptions credentials, Optional<String> brokers) {
-        Optional<String> named = Optional.ofNullable(registry).or(() -> credentials.setting(IN_FILE));
-        if (named.isEmpty() && brokers.isPresent() && !BrokerProbe.isLoopback(brokers.get())) {
+        Optional<String> named = Optional.ofNullable(registry)
+                .or(() -> credentials.address(IN_FILE, brokers))
+                .or(() -> credentials.address(Profiles.URL, brokers));
+        Predicate<String> isLocal =
+                credentials.profile().isPresent() ? ClusterOptions.DEFAULT_BOOTSTRAP::equals : BrokerProbe::isLoopback;
+        if (named.isEmpty() && brokers.isPresent() && !isLocal.test(brokers.get())) {
             throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
                     + " is not known; name it with --url URL, or with " + IN_FILE + " in the client config");
         }
@@ -88,7 +98,8 @@ public final class RegistryAddress {
     }
 
     private RegistryConnection connect(CredentialOptions credentials) {
-        boolean inFile = registry == null && credentials.setting(IN_FILE).isPresent();
+        boolean inFile = registry == null
+                && credentials.setting(IN_FILE).filter(url::equals).isPresent();
         List<String> urls = inFile ? List.of(url.split("\\s*,\\s*")) : List.of(url);
         List<URI> addresses = urls.stream().map(one -> address(one, inFile)).toList();
         // The rule against sending a password in clear must hold for each address.

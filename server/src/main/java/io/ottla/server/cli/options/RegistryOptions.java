@@ -30,6 +30,11 @@ public final class RegistryOptions {
         return send(connection -> connection.put(path, body));
     }
 
+    /** The cluster of that registry. */
+    public ClusterName name() {
+        return address.name(credentials);
+    }
+
     /** A name as one segment of a path. */
     public static String part(String name) {
         return RegistryConnection.encode(name);

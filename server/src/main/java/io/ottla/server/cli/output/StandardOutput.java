@@ -6,13 +6,12 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A command's buffered output. It remembers why a write failed, which a {@link PrintStream} forgets. */
-public final class StandardOutput extends PrintStream {
+public final class StandardOutput extends TextOutput {
     private static final int BUFFER_BYTES = 64 * 1024;
 
     private final Sink sink;
@@ -22,7 +21,7 @@ public final class StandardOutput extends PrintStream {
     }
 
     private StandardOutput(Sink sink) {
-        super(new BufferedOutputStream(sink, BUFFER_BYTES), false, StandardCharsets.UTF_8);
+        super(new BufferedOutputStream(sink, BUFFER_BYTES), false);
         this.sink = sink;
     }
 

@@ -1,7 +1,9 @@
 package io.ottla.server.cli.output;
 
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,26 @@ import org.jspecify.annotations.Nullable;
 public final class Words {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+    private static final Pattern CONTROL_IN_LINES = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
+
     private Words() {}
+
+    /** The text with each control character as its escape in JSON. */
+    public static String oneLine(String text) {
+        return escaped(CONTROL, text);
+    }
+
+    /** The same, except for tabs and the ends of lines. */
+    static String lines(String text) {
+        return escaped(CONTROL_IN_LINES, text);
+    }
+
+    private static String escaped(Pattern control, String text) {
+        return control.matcher(text)
+                .replaceAll(found ->
+                        "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
+    }
 
     /** {@code 1 record}, {@code 1,234 records}. */
     public static String count(long n, String noun) {

@@ -2,7 +2,7 @@ package io.ottla.server.cli.partition;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.checking.RequestedCheck.Progress;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Units;
 import io.ottla.server.check.CheckReport;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;

@@ -1,10 +1,10 @@
 package io.ottla.server.cli.partition;
 
 import io.ottla.actors.controller.state.balance.DirectoryName;
-import io.ottla.clients.admin.Directories;
-import io.ottla.clients.admin.Moves;
-import io.ottla.clients.admin.Partitions;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Partitions;
+import io.ottla.admin.Units;
+import io.ottla.admin.balance.Directories;
+import io.ottla.admin.balance.Moves;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;

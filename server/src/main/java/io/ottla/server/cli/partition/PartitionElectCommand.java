@@ -1,6 +1,6 @@
 package io.ottla.server.cli.partition;
 
-import io.ottla.clients.admin.Elections;
+import io.ottla.admin.balance.Elections;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -78,6 +78,7 @@ final class PartitionElectCommand implements Callable<Integer> {
         List<TopicPartition> leaderless = elections.leaderless(topic, numbers.list);
         confirmation.require(
                 console,
+                cluster.name(),
                 "These partitions have no leader: " + Words.commas(leaderless) + ". " + Elections.LOSS,
                 Objects.requireNonNullElse(topic, "all topics"));
         return elections.unclean(leaderless);

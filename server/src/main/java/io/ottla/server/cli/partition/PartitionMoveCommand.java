@@ -1,8 +1,8 @@
 package io.ottla.server.cli.partition;
 
-import io.ottla.clients.admin.MovePlanner;
-import io.ottla.clients.admin.Moves;
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Units;
+import io.ottla.admin.balance.MovePlanner;
+import io.ottla.admin.balance.Moves;
 import io.ottla.server.cli.cluster.BalanceProgress;
 import io.ottla.server.cli.cluster.ClusterBalance;
 import io.ottla.server.cli.command.CommandFailure;
@@ -94,18 +94,21 @@ final class PartitionMoveCommand implements Callable<Integer> {
     }
 
     /** Returns the last line for the user. */
-    private String move(Moves moves, List<Moves.Move> plan, @Nullable Long rate) {
+    private String move(Moves moves, MovePlanner.Plan planned, @Nullable Long rate) {
+        List<Moves.Move> plan = planned.moves();
         Table table = new Table("PARTITION", "FROM", "TO", "TO COPY");
         plan.forEach(move -> table.row(
                 move.partition(), Words.commas(move.from()), Words.commas(move.to()), Words.bytes(move.bytes())));
         output.print(console.out(), plan, table::print);
         console.out().flush();
+        planned.warnings().forEach(console.err()::println);
         if (plan.isEmpty()) {
             return "the replicas are there already";
         }
         if (!execute) {
             return "this was a dry run; add --execute to move " + Words.count(plan.size(), "partition");
         }
+        cluster.name().announce(console);
         moves.start(plan, rate);
         if (timeoutSeconds == 0) {
             return "started " + Words.count(plan.size(), "move") + follow();

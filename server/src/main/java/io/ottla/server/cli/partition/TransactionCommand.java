@@ -1,13 +1,13 @@
 package io.ottla.server.cli.partition;
 
-import io.ottla.clients.admin.OpenTransactions;
-import io.ottla.clients.admin.Transactions;
+import io.ottla.admin.Times;
+import io.ottla.admin.transaction.OpenTransactions;
+import io.ottla.admin.transaction.Transactions;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Confirmation;
-import io.ottla.server.cli.options.Times;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
@@ -135,6 +135,7 @@ public final class TransactionCommand extends CommandGroup {
             Transactions.Transaction open = transactions.open(id);
             confirmation.require(
                     console,
+                    cluster.name(),
                     "The records of this transaction in "
                             + Words.commas(open.partitions())
                             + " will never be committed. Its producer is fenced and must be restarted.",
@@ -151,6 +152,7 @@ public final class TransactionCommand extends CommandGroup {
             ProducerState producer = open.unclaimed(partition, offset);
             confirmation.require(
                     console,
+                    cluster.name(),
                     "The records of producer " + producer.producerId() + " in " + partition + " from offset " + offset
                             + " on will never be committed. Its last write was at " + time(producer.lastTimestamp())
                             + ".",

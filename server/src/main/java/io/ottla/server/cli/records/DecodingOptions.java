@@ -43,24 +43,40 @@ final class DecodingOptions {
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
-            description = "Only records whose field meets a condition, such as 'customer.id = 5'. May be repeated.")
+            description = "Only records whose field meets a condition, such as 'id = 5 or id = 6'. May be repeated.")
     private List<String> where = List.of();
+
+    @Option(names = "--message", paramLabel = "NAME", description = "Values are this message of the descriptor file.")
+    private @Nullable String message;
+
+    @Mixin
+    private DescriptorOptions descriptors;
 
     @Mixin
     private RegistryAddress registry;
 
     /** Whether decoded records are to be printed. */
     boolean decodes() {
-        return decode || keys != null || values != null;
+        return decode || keys != null || values != null || descriptors.isGiven();
     }
 
     RecordDecoder decoder(ClusterOptions cluster) {
+        if (message != null && !descriptors.isGiven()) {
+            throw new UsageError("--message needs --descriptor-file; a record with a schema names its message itself");
+        }
+        if ((keys != null && descriptors.covers(true, message))
+                || (values != null && descriptors.covers(false, message))) {
+            throw new UsageError("--key-as and --value-as cannot be combined with a message of the descriptor file");
+        }
         return new RecordDecoder(
-                Objects.requireNonNullElse(keys, Format.AUTO),
-                Objects.requireNonNullElse(values, Format.AUTO),
-                registry.catalog(cluster),
-                MAX_DECODED_MIB,
-                DecodeLimit.OF_COMMAND);
+                        Objects.requireNonNullElse(keys, Format.AUTO),
+                        Objects.requireNonNullElse(values, Format.AUTO),
+                        registry.catalog(cluster),
+                        MAX_DECODED_MIB,
+                        DecodeLimit.OF_COMMAND)
+                .reading(
+                        descriptors.message(true, message).orElse(null),
+                        descriptors.message(false, message).orElse(null));
     }
 
     RecordFilter filter(RecordDecoder decoder) {

@@ -1,7 +1,7 @@
 package io.ottla.server.cli.records;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.Format;
-import io.ottla.records.KnownSchema;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
@@ -35,6 +35,18 @@ final class EncodingOptions {
             description = "The Protobuf message of the values (default: the schema's first).")
     private @Nullable String message;
 
+    @Option(
+            names = "--schema-version",
+            paramLabel = "N",
+            description = "Encode values with this version of the subject.")
+    private @Nullable Integer version;
+
+    @Option(
+            names = "--key-schema-version",
+            paramLabel = "N",
+            description = "Encode keys with this version of the subject.")
+    private @Nullable Integer keyVersion;
+
     @Option(names = "--key-schema", description = "Keys are JSON. Encode them with the newest schema of TOPIC-key.")
     private boolean keySchema;
 
@@ -48,18 +60,27 @@ final class EncodingOptions {
     private @Nullable Format values;
 
     @Mixin
+    private DescriptorOptions descriptors;
+
+    @Mixin
     private RegistryAddress registry;
 
     /** Makes the bytes of a key or a value. */
     @FunctionalInterface
     interface Encoder {
-        /** {@code message} is the Protobuf message that the line names. */
-        byte[] encode(byte[] typed, @Nullable String message);
+        /** {@code decoding} is what the line says of that part, such as its version and its Protobuf message. */
+        byte[] encode(byte[] typed, JsonNode decoding);
     }
 
     /** Whether keys or values are JSON for a schema. */
     boolean usesSchema(boolean key) {
-        return key ? keySchema || keySubject != null : schema || subject != null || message != null;
+        return namesSubject(key) || descriptors.covers(key, message) || (!key && message != null);
+    }
+
+    private boolean namesSubject(boolean key) {
+        return key
+                ? keySchema || keySubject != null || keyVersion != null
+                : schema || subject != null || version != null;
     }
 
     boolean encodesKeys() {
@@ -73,24 +94,33 @@ final class EncodingOptions {
             throw new UsageError("to encode with a schema, give " + (key ? "--key-schema" : "--schema") + " instead");
         }
         if (!usesSchema(key)) {
-            return Optional.ofNullable(format).map(chosen -> (typed, ofLine) -> chosen.write(text(typed)));
+            return Optional.ofNullable(format).map(chosen -> (typed, decoding) -> chosen.write(text(typed)));
         }
         if (format != null) {
             throw new UsageError("--" + (key ? "key" : "value") + "-as cannot be combined with a schema");
         }
+        if (namesSubject(key) && descriptors.covers(key, message)) {
+            throw new UsageError(
+                    "encode " + (key ? "keys" : "values") + " either with a subject or with the descriptor file");
+        }
+        return descriptors
+                .message(key, message)
+                .<Encoder>map(described -> (typed, decoding) -> described.write(JsonData.require(text(typed))))
+                .or(() -> Optional.of(ofSubject(cluster, topic, key)));
+    }
+
+    private Encoder ofSubject(ClusterOptions cluster, String topic, boolean key) {
         String name = Objects.requireNonNullElse(key ? keySubject : subject, topic + (key ? "-key" : "-value"));
         try {
-            KnownSchema known = new KnownSchema(registry.catalog(cluster).latest(name));
-            return Optional.of((typed, ofLine) ->
-                    known.write(JsonData.require(text(typed)), key || message == null ? ofLine : message));
+            return new SubjectEncoder(
+                    registry.catalog(cluster), name, key ? keyVersion : version, key ? null : message);
         } catch (SchemaCatalog.Missing missing) {
             throw new CommandFailure(
-                    missing.getMessage() + ";" + registry.proposal(cluster, name)
+                    missing.getMessage() + ";"
+                            + ((key ? keyVersion : version) == null ? registry.proposal(cluster, name) : "")
                             + " register a schema with 'schema register', or name a subject with --"
                             + (key ? "key-" : "") + "subject",
                     missing);
-        } catch (SchemaCatalog.Unavailable outage) {
-            throw new CommandFailure(String.valueOf(outage.getMessage()), outage);
         }
     }
 

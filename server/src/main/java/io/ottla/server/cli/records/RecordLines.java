@@ -91,13 +91,13 @@ final class RecordLines {
                 topic,
                 record.partition(),
                 record.timestamp(),
-                encode(record, true, decoding.at("/key/message").textValue()),
-                encode(record, false, decoding.at("/value/message").textValue()),
+                encode(record, true, decoding.path("key")),
+                encode(record, false, decoding.path("value")),
                 record.headers());
     }
 
     private byte @Nullable [] encode(
-            ProducerRecord<byte @Nullable [], byte @Nullable []> record, boolean key, @Nullable String message) {
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, boolean key, JsonNode decoding) {
         byte[] typed = key ? record.key() : record.value();
         Optional<EncodingOptions.Encoder> encoder = key ? keys : values;
         if (typed == null || encoder.isEmpty()) {
@@ -106,7 +106,7 @@ final class RecordLines {
         // That header would name the schema of the former bytes.
         record.headers().remove(Framing.header(key));
         try {
-            return encoder.get().encode(typed, message);
+            return encoder.get().encode(typed, decoding);
         } catch (UnfitData unfit) {
             throw new UnfitData((key ? "key: " : "value: ") + unfit.getMessage());
         }

@@ -5,6 +5,7 @@ import io.ottla.records.DeadLetters;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.records.exchange.JsonLines;
+import io.ottla.records.exchange.LineEdits;
 import io.ottla.server.cli.command.UsageError;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -58,6 +59,9 @@ final class ReplayOptions {
         if (keepPartition && (read.partition() < 0 || read.partition() >= partitions)) {
             throw new UnfitData("the field 'partition' must be one of the topic's, 0 to " + (partitions - 1));
         }
+        LineEdits.requireUsed(line, "key", schemas.usesSchema(true));
+        LineEdits.requireUsed(line, "value", schemas.usesSchema(false));
+        LineEdits.requireUsed(line, "headers", false);
         ProducerRecord<byte @Nullable [], byte @Nullable []> record = sendBack
                 ? DeadLetters.restored(read, topic, partitions)
                 : new ProducerRecord<>(

@@ -2,6 +2,7 @@ package io.ottla.server.cli.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.admin.Times;
 import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.exchange.Csv;
@@ -10,7 +11,6 @@ import io.ottla.records.search.RecordFilter;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
-import io.ottla.server.cli.options.Times;
 import io.ottla.server.cli.output.Console;
 import java.time.Clock;
 import java.util.HashMap;
@@ -35,6 +35,7 @@ public final class TailCommand implements Callable<Integer> {
     private static final int LAST_RECORDS = 10;
     private static final int LAST_RECORDS_MAX = 1_000_000;
     private static final int API_TIMEOUT_MS = 15_000;
+    private static final int NEW_PARTITIONS_MS = 3_000;
 
     private final Console console;
 
@@ -54,6 +55,12 @@ public final class TailCommand implements Callable<Integer> {
             paramLabel = "WHERE",
             description = "beginning, end, an OFFSET, or a TIME such as 2026-11-22T10:00:00Z, 15m (ago), @epoch-ms.")
     private @Nullable String from;
+
+    @Option(
+            names = "--until",
+            paramLabel = "WHERE",
+            description = "End before this OFFSET, or before each partition's first record at or after this TIME.")
+    private @Nullable String until;
 
     @Option(names = "--partition", paramLabel = "n", description = "Only this partition.")
     private @Nullable Integer partition;
@@ -103,15 +110,22 @@ public final class TailCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         TailStart start = start();
+        TailStart end = end();
         RecordDecoder decoder = decoding.decoder(cluster);
         RecordFilter filter = decoding.filter(decoder);
         RecordPrinter printer = new RecordPrinter(
                 console.out(), max == null ? Long.MAX_VALUE : max, style(new Decodings(decoder, console.err())));
         boolean searches = !filter.isEmpty() || csv || decoding.decodes();
         cluster.requireBroker();
-        try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                consumerSettings(searches), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            TailReader reader = TailReader.of(cluster, consumer, topic, partition);
+        Map<String, Object> settings = consumerSettings(searches);
+        try (Consumer<byte[], byte[]> consumer =
+                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            boolean committedOnly = String.valueOf(settings.get(ConsumerConfig.ISOLATION_LEVEL_CONFIG))
+                    .strip()
+                    .equalsIgnoreCase("read_committed");
+            TailReader reader = TailReader.of(cluster, consumer, topic, partition, committedOnly);
+            reader.endAt(end);
+            reader.remarks(start).forEach(remark -> console.err().println("ottla: " + remark));
             console.out().print(csv ? Csv.HEADING : "");
             if (!searches) {
                 reader.read(start, follow, printer);
@@ -131,7 +145,14 @@ public final class TailCommand implements Callable<Integer> {
         if (from == null) {
             return new TailStart.LastRecords(max == null ? LAST_RECORDS : max);
         }
-        return TailStart.parse(from, new Times(Clock.systemUTC()));
+        return TailStart.parse("--from", from, new Times(Clock.systemUTC()));
+    }
+
+    private TailStart end() {
+        if (until != null && follow) {
+            throw new UsageError("--until cannot be combined with --follow");
+        }
+        return TailStart.parse("--until", until == null ? "end" : until, new Times(Clock.systemUTC()));
     }
 
     private Function<ConsumerRecord<byte[], byte[]>, byte[]> style(Decodings decodings) {
@@ -155,6 +176,7 @@ public final class TailCommand implements Callable<Integer> {
         Map<String, Object> settings = new HashMap<>();
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, searches ? "read_committed" : "read_uncommitted");
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS);
+        settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, NEW_PARTITIONS_MS);
         Map<String, Object> all = cluster.clientSettings(settings);
         // The file may be an application's. Its group must not move, and no topic may appear.
         all.keySet().removeIf(name -> name.startsWith("group."));

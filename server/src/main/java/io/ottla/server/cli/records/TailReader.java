@@ -5,16 +5,25 @@ import io.ottla.records.search.RangeReader;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.output.Words;
 import io.ottla.server.cli.topic.Topics;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.StreamSupport;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -22,30 +31,77 @@ import org.jspecify.annotations.Nullable;
 final class TailReader {
     private static final Duration POLL = Duration.ofMillis(500);
 
+    /** An offset above this is more likely a time in epoch milliseconds. */
+    private static final long LARGEST_LIKELY_OFFSET = 1_000_000_000_000L;
+
     private final Consumer<byte[], byte[]> consumer;
+    private final boolean wholeTopic;
     private final Map<TopicPartition, Long> starts;
     private final Map<TopicPartition, Long> ends;
 
-    private TailReader(Consumer<byte[], byte[]> consumer, List<TopicPartition> partitions) {
+    /** The high watermarks, from before the ends were read. Empty unless open transactions are left out. */
+    private final Map<TopicPartition, Long> written;
+
+    private TailReader(
+            Consumer<byte[], byte[]> consumer,
+            List<TopicPartition> partitions,
+            boolean wholeTopic,
+            Map<TopicPartition, Long> written) {
         this.consumer = consumer;
+        this.wholeTopic = wholeTopic;
+        this.written = new HashMap<>(written);
         this.starts = consumer.beginningOffsets(partitions);
-        this.ends = consumer.endOffsets(partitions);
+        this.ends = new HashMap<>(consumer.endOffsets(partitions));
         consumer.assign(partitions);
     }
 
     /** A reader of a topic that must exist, of all its partitions or of one. */
     static TailReader of(
-            ClusterOptions cluster, Consumer<byte[], byte[]> consumer, String topic, @Nullable Integer partition) {
+            ClusterOptions cluster,
+            Consumer<byte[], byte[]> consumer,
+            String topic,
+            @Nullable Integer partition,
+            boolean committedOnly) {
         List<TopicPartition> all = partitions(cluster, consumer, topic);
-        if (partition == null) {
-            return new TailReader(consumer, all);
-        }
-        TopicPartition wanted = new TopicPartition(topic, partition);
-        if (!all.contains(wanted)) {
+        List<TopicPartition> wanted = partition == null ? all : List.of(new TopicPartition(topic, partition));
+        if (partition != null && !all.containsAll(wanted)) {
             throw new CommandFailure(
                     "topic '" + topic + "' has partitions 0 to " + (all.size() - 1) + ", but no " + partition);
         }
-        return new TailReader(consumer, List.of(wanted));
+        return new TailReader(
+                consumer, wanted, partition == null, committedOnly ? highWatermarks(cluster, wanted) : Map.of());
+    }
+
+    private static Map<TopicPartition, Long> highWatermarks(ClusterOptions cluster, List<TopicPartition> partitions) {
+        try (Admin admin = cluster.admin()) {
+            return Topics.offsets(admin, partitions, OffsetSpec.latest());
+        }
+    }
+
+    /** Reads nothing from this place on. */
+    void endAt(TailStart place) {
+        Map<TopicPartition, Long> limits = Map.copyOf(positions(place));
+        written.keySet().removeIf(partition -> Present.in(limits, partition) < Present.in(ends, partition));
+        ends.putAll(limits);
+    }
+
+    /** Why the user may get fewer records than expected. */
+    List<String> remarks(TailStart start) {
+        List<String> remarks = new ArrayList<>();
+        Map<Integer, Long> held = new TreeMap<>();
+        written.forEach((partition, end) -> held.put(partition.partition(), end - Present.in(ends, partition)));
+        held.values().removeIf(offsets -> offsets <= 0);
+        if (!held.isEmpty()) {
+            remarks.add("an open transaction holds back "
+                    + Words.count(
+                            held.values().stream().mapToLong(Long::longValue).sum(), "offset") + " of partition "
+                    + Words.commas(held.keySet()) + "; --isolation read_uncommitted shows them");
+        }
+        if (start instanceof TailStart.AtOffset at
+                && at.offset() > Math.max(LARGEST_LIKELY_OFFSET, Collections.max(ends.values()))) {
+            remarks.add("offset " + at.offset() + " lies far beyond the end; for a time, write @" + at.offset());
+        }
+        return remarks;
     }
 
     private static List<TopicPartition> partitions(
@@ -69,8 +125,38 @@ final class TailReader {
     void read(TailStart start, boolean follow, RecordPrinter printer) {
         boolean wantsMore = begin(start, printer);
         while (wantsMore && (follow || isBeforeEnd())) {
-            wantsMore = printer.print(consumer.poll(POLL));
+            wantsMore = printer.print(follow ? followed() : beforeEnd());
         }
+    }
+
+    /** A partition that is added to the topic is read from its first record. */
+    private Iterable<ConsumerRecord<byte[], byte[]>> followed() {
+        String topic = ends.keySet().iterator().next().topic();
+        List<TopicPartition> all = wholeTopic ? knownPartitions(topic) : List.of();
+        if (all.size() > consumer.assignment().size()) {
+            consumer.assign(all);
+        }
+        return consumer.poll(POLL);
+    }
+
+    private List<TopicPartition> knownPartitions(String topic) {
+        try {
+            return consumer.partitionsFor(topic, POLL).stream()
+                    .map(info -> new TopicPartition(topic, info.partition()))
+                    .toList();
+        } catch (RetriableException unknownNow) {
+            return List.of();
+        }
+    }
+
+    private List<ConsumerRecord<byte[], byte[]>> beforeEnd() {
+        consumer.pause(ends.keySet().stream()
+                .filter(one -> consumer.position(one) >= Present.in(ends, one))
+                .toList());
+        return StreamSupport.stream(consumer.poll(POLL).spliterator(), false)
+                .filter(record ->
+                        record.offset() < Present.in(ends, new TopicPartition(record.topic(), record.partition())))
+                .toList();
     }
 
     /** The same for the matches of a search, which come in order of time up to the present end. */
@@ -84,7 +170,7 @@ final class TailReader {
         consumer.resume(consumer.assignment());
         ends.forEach(consumer::seek);
         while (wantsMore && follow) {
-            wantsMore = printer.print(search.matches(consumer.poll(POLL)));
+            wantsMore = printer.print(search.matches(followed()));
         }
     }
 
@@ -117,7 +203,7 @@ final class TailReader {
         Map<TopicPartition, Long> positions = new HashMap<>(ends);
         found.forEach((partition, at) -> {
             if (at != null) {
-                positions.put(partition, at.offset());
+                positions.merge(partition, at.offset(), Math::min);
             }
         });
         return positions;

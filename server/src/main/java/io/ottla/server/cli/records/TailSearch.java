@@ -69,6 +69,12 @@ record TailSearch(Console console, RecordFilter filter) {
                     .println("ottla: " + Words.count(filter.undecoded(), "record")
                             + " could not be decoded, and may match after all");
         }
+        if (filter.incomparable() > 0) {
+            console.err()
+                    .println(
+                            "ottla: in " + Words.count(filter.incomparable(), "record")
+                                    + " a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
+        }
         return wantsMore;
     }
 

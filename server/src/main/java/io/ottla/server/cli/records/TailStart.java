@@ -1,10 +1,10 @@
 package io.ottla.server.cli.records;
 
+import io.ottla.admin.Times;
 import io.ottla.server.cli.command.UsageError;
-import io.ottla.server.cli.options.Times;
 import java.time.Instant;
 
-/** Where {@code tail} begins. */
+/** Where {@code tail} begins or ends. */
 sealed interface TailStart {
     /** The last so many records of the topic, over all its partitions. */
     record LastRecords(int count) implements TailStart {}
@@ -21,8 +21,8 @@ sealed interface TailStart {
     /** The first record of each partition at or after an instant. */
     record AtTime(Instant instant) implements TailStart {}
 
-    /** Reads the value of {@code --from}: a word, an offset or a time. */
-    static TailStart parse(String text, Times times) {
+    /** Reads the value of an option: a word, an offset or a time. */
+    static TailStart parse(String option, String text, Times times) {
         if (text.equals("beginning")) {
             return new Beginning();
         }
@@ -34,7 +34,7 @@ sealed interface TailStart {
         }
         return times.tryParse(text)
                 .<TailStart>map(AtTime::new)
-                .orElseThrow(() -> new UsageError("--from takes beginning, end, an offset, or a time such as"
+                .orElseThrow(() -> new UsageError(option + " takes beginning, end, an offset, or a time such as"
                         + " 2026-11-22T10:00:00Z, 15m (ago) or @1763805600000 (epoch ms), not '" + text + "'"
                         + Times.advice(text)));
     }

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ottla schema compatibility [SUBJECT]}. */
 @Command(name = "compatibility", description = "Show or change the compatibility level of a subject, or the default.")
 final class SchemaCompatibilityCommand implements Callable<Integer> {
+    private static final String LEVEL = "compatibilityLevel";
     private static final List<String> LEVELS = List.of(
             "BACKWARD", "BACKWARD_TRANSITIVE", "FORWARD", "FORWARD_TRANSITIVE", "FULL", "FULL_TRANSITIVE", "NONE");
 
@@ -61,13 +62,29 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
         if (wanted.isPresent()) {
             registry.put(path, Json.object().put("compatibility", wanted.get()));
         } else if (unset) {
-            registry.delete(path);
+            unsetLevel(path);
         }
         JsonNode config = registry.get(path + "?defaultToGlobal=true");
         output.print(
-                console.out(),
-                config,
-                out -> out.println(config.path("compatibilityLevel").asText()));
+                console.out(), config, out -> out.println(config.path(LEVEL).asText()));
         return 0;
+    }
+
+    /** A deletion would also take the metadata and the rules. A configuration that stays inherits no level, so it gets the default's. */
+    private void unsetLevel(String path) {
+        if (registry.get(path).propertyStream().allMatch(field -> field.getKey().equals(LEVEL))) {
+            registry.delete(path);
+            return;
+        }
+        String inherited = subject.filter(name -> !name.endsWith(":"))
+                .map(name -> name.replaceFirst("(?s)^(:[.][^:]*:)?.*", "$1"))
+                .map(context -> registry.get("/config" + (context.isEmpty() ? "" : "/" + RegistryOptions.part(context))
+                        + "?defaultToGlobal=true"))
+                .map(config -> config.path(LEVEL).asText())
+                .orElse("BACKWARD");
+        registry.put(path, Json.object().put("compatibility", inherited));
+        console.err()
+                .println(
+                        "The other settings stay. So the level is a copy of the default, and does not follow its changes.");
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.server.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
 import java.util.ArrayList;
@@ -23,6 +24,9 @@ final class SchemaDeleteCommand implements Callable<Integer> {
     @Mixin
     private RegistryOptions registry;
 
+    @Mixin
+    private Confirmation confirmation;
+
     @Parameters(paramLabel = "SUBJECT", description = "The subject.")
     private String subject;
 
@@ -41,6 +45,15 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         String path = "/subjects/" + RegistryOptions.part(subject)
                 + version.map(number -> "/versions/" + RegistryOptions.part(number))
                         .orElse("");
+        if (permanent) {
+            confirmation.ask(
+                    console,
+                    registry.name(),
+                    "Records with these schemas can no longer be decoded, unless another subject has the same schema.",
+                    subject);
+        } else {
+            registry.name().announce(console);
+        }
         JsonNode gone = registry.delete(path + "?permanent=" + permanent);
         List<String> versions = new ArrayList<>();
         (gone.isArray() ? gone : JsonNodeFactory.instance.arrayNode().add(gone))

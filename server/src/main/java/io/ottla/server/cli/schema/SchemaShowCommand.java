@@ -5,6 +5,7 @@ import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -15,6 +16,9 @@ import picocli.CommandLine.Parameters;
 /** {@code ottla schema show SUBJECT}. */
 @Command(name = "show", description = "Show a schema by subject or by id.")
 final class SchemaShowCommand implements Callable<Integer> {
+    /** They go to standard error, so that the output stays a schema file. */
+    private static final List<String> PARTS = List.of("references", "metadata", "ruleSet");
+
     private final Console console;
 
     @Mixin
@@ -53,6 +57,12 @@ final class SchemaShowCommand implements Callable<Integer> {
                 console.out(),
                 schema,
                 out -> out.println(schema.path("schema").asText().stripTrailing()));
+        if (!output.isJson()) {
+            console.out().flush();
+            PARTS.stream()
+                    .filter(part -> !schema.path(part).isEmpty())
+                    .forEach(part -> console.err().println(part + ": " + schema.path(part)));
+        }
         return 0;
     }
 }

@@ -177,6 +177,9 @@ public final class TierCommand extends CommandGroup {
     }
 
     private int follow(Common common, String path, String ifEmpty) {
+        if (path.contains("execute=true")) {
+            common.http.name().announce(console);
+        }
         JobReport report = common.api().run(path + TierApi.parameter("topic", common.topic), part -> {
             if (!common.output.isJson()) {
                 part.lines().forEach(line -> console.out().println(TierTables.line(line)));

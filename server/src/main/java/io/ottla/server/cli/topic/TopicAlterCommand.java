@@ -1,15 +1,18 @@
 package io.ottla.server.cli.topic;
 
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Settings;
+import io.ottla.admin.Units;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.options.KeyValues;
 import io.ottla.server.cli.output.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -29,6 +32,9 @@ final class TopicAlterCommand implements Callable<Integer> {
 
     @Mixin
     private ClusterOptions cluster;
+
+    @Mixin
+    private Confirmation confirmation;
 
     @Parameters(paramLabel = "NAME", description = "The topic.")
     private String name;
@@ -63,6 +69,10 @@ final class TopicAlterCommand implements Callable<Integer> {
         }
         try (Admin admin = cluster.admin()) {
             if (!changes.isEmpty()) {
+                confirmLosses(changes);
+                Settings.ofTopic(admin, name)
+                        .withoutEffect(KeyValues.parseAll("--config", configs).keySet())
+                        .forEach(warning -> console.err().println("warning: " + warning));
                 ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
                 Await.result(
                         admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
@@ -76,6 +86,17 @@ final class TopicAlterCommand implements Callable<Integer> {
         }
         console.out().println("altered topic " + name);
         return 0;
+    }
+
+    private void confirmLosses(List<AlterConfigOp> changes) {
+        String losses = changes.stream()
+                .flatMap(change -> Settings.loss(
+                        change.configEntry().name(), change.configEntry().value())
+                        .stream())
+                .collect(Collectors.joining(" "));
+        if (!losses.isEmpty()) {
+            confirmation.ask(console, cluster.name(), losses, name);
+        }
     }
 
     private List<AlterConfigOp> changes() {

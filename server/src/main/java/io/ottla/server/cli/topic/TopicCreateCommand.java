@@ -1,6 +1,7 @@
 package io.ottla.server.cli.topic;
 
-import io.ottla.clients.admin.Units;
+import io.ottla.admin.Settings;
+import io.ottla.admin.Units;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
@@ -10,10 +11,12 @@ import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.Words;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.CreateTopicsResult;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +69,7 @@ final class TopicCreateCommand implements Callable<Integer> {
             CreateTopicsResult result = admin.createTopics(List.of(topic));
             Await.result(Present.in(result.values(), name));
             console.out().println("created topic " + name + size(result));
+            warnOfIdleSettings(admin, topic.configs().keySet());
         } catch (TopicExistsException e) {
             if (!ifNotExists) {
                 throw new CommandFailure(
@@ -75,6 +79,16 @@ final class TopicCreateCommand implements Callable<Integer> {
             console.out().println("topic " + name + " exists already");
         }
         return 0;
+    }
+
+    private void warnOfIdleSettings(Admin admin, Set<String> names) {
+        try {
+            Settings.ofTopic(admin, name)
+                    .withoutEffect(names)
+                    .forEach(warning -> console.err().println("warning: " + warning));
+        } catch (RetriableException notKnownYet) {
+            console.err().println("warning: the node cannot tell yet whether these settings have an effect");
+        }
     }
 
     /** The broker reports the size only to a user who may describe the topic's settings. */

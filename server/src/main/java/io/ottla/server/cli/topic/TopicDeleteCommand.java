@@ -1,10 +1,11 @@
 package io.ottla.server.cli.topic;
 
-import io.ottla.clients.admin.TopicPurpose;
+import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.EachOf;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.output.Console;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class TopicDeleteCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
+    @Mixin
+    private Confirmation confirmation;
+
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "The topics.")
     private List<String> names;
 
@@ -38,6 +42,13 @@ final class TopicDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Admin admin = cluster.admin()) {
+            names.forEach(name -> TopicPurpose.of(name)
+                    .ifPresent(purpose -> console.err().println("Ottla needs " + name + ". " + purpose)));
+            confirmation.ask(
+                    console,
+                    cluster.name(),
+                    "All records of " + String.join(", ", names) + " will be lost for good.",
+                    String.join(" ", names));
             Map<String, KafkaFuture<Void>> results = admin.deleteTopics(names).topicNameValues();
             EachOf.run(names, name -> delete(name, Present.in(results, name)));
         }
@@ -48,7 +59,6 @@ final class TopicDeleteCommand implements Callable<Integer> {
         try {
             Await.result(result);
             console.out().println("deleted topic " + name);
-            TopicPurpose.of(name).ifPresent(purpose -> console.err().println("Ottla needed " + name + ". " + purpose));
         } catch (UnknownTopicOrPartitionException e) {
             if (!ifExists) {
                 throw Topics.unknown(cluster, name, e);

@@ -1,11 +1,11 @@
 package io.ottla.server.cli.topic;
 
-import io.ottla.clients.admin.RecordDeletion;
+import io.ottla.admin.Times;
+import io.ottla.admin.topic.RecordDeletion;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Confirmation;
-import io.ottla.server.cli.options.Times;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
@@ -94,7 +94,7 @@ final class TopicDeleteRecordsCommand implements Callable<Integer> {
                 console.out().flush();
                 console.err().println(loss + " Nothing was changed.");
             } else {
-                confirmation.require(console, loss, name);
+                confirmation.require(console, cluster.name(), loss, name);
                 RecordDeletion.apply(admin, name, plan.cuts());
                 console.err().println("deleted the records");
             }

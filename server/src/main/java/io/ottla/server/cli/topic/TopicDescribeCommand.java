@@ -1,11 +1,12 @@
 package io.ottla.server.cli.topic;
 
-import io.ottla.clients.admin.TopicPurpose;
-import io.ottla.clients.admin.TopicUse;
+import io.ottla.admin.topic.TopicPurpose;
+import io.ottla.admin.topic.TopicUse;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.HttpPortOptions;
 import io.ottla.server.cli.options.JsonService;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
@@ -18,6 +19,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
@@ -31,7 +33,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla topic describe NAME...}. */
@@ -45,12 +46,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    @Option(
-            names = "--url",
-            paramLabel = "URL",
-            description =
-                    "A node's HTTP port, for the sizes and lag of a tiered topic (default: that of the default brokers).")
-    private @Nullable String url;
+    @Mixin
+    private HttpPortOptions port;
 
     @Parameters(arity = "1..*", paramLabel = "NAME", description = "The topics.")
     private List<String> names;
@@ -131,17 +128,14 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 tiered ? tierRows(topic.name()) : List.of());
     }
 
-    /** The default HTTP port is asked only beside the default brokers, because it may be another cluster's. */
     private List<TierStatus.PartitionRow> tierRows(String topic) {
-        if (url == null && !cluster.isDefault()) {
-            console.err().println("Topic '" + topic + "' is tiered. Add --url to see its sizes and lag.");
-            return List.of();
-        }
         try {
-            String address = cluster.credentials().url(url);
-            JsonService service = new JsonService(
-                    TierApi.NAME, "--url", address, cluster.credentials().forHttp(address, null));
-            return new TierApi(service).status(topic).partitions();
+            Optional<JsonService> service = port.beside(cluster, TierApi.NAME);
+            if (service.isEmpty()) {
+                console.err().println("Topic '" + topic + "' is tiered. Add --url to see its sizes and lag.");
+            }
+            return service.map(found -> new TierApi(found).status(topic).partitions())
+                    .orElse(List.of());
         } catch (CommandFailure failure) {
             console.err().println("The sizes and lag of '" + topic + "' are unknown: " + failure.getMessage());
             return List.of();

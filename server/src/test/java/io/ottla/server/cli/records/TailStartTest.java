@@ -3,8 +3,8 @@ package io.ottla.server.cli.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.admin.Times;
 import io.ottla.server.cli.command.UsageError;
-import io.ottla.server.cli.options.Times;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -16,10 +16,12 @@ class TailStartTest {
 
     @Test
     void tellsWordsOffsetsAndTimesApart() {
-        assertThat(TailStart.parse("beginning", times)).isEqualTo(new TailStart.Beginning());
-        assertThat(TailStart.parse("end", times)).isEqualTo(new TailStart.End());
-        assertThat(TailStart.parse("1763805600000", times)).isEqualTo(new TailStart.AtOffset(1_763_805_600_000L));
-        assertThat(TailStart.parse("2h", times)).isEqualTo(new TailStart.AtTime(Instant.parse("2026-11-22T10:00:00Z")));
-        assertThatThrownBy(() -> TailStart.parse("-1", times)).isInstanceOf(UsageError.class);
+        assertThat(TailStart.parse("--from", "beginning", times)).isEqualTo(new TailStart.Beginning());
+        assertThat(TailStart.parse("--from", "end", times)).isEqualTo(new TailStart.End());
+        assertThat(TailStart.parse("--from", "1763805600000", times))
+                .isEqualTo(new TailStart.AtOffset(1_763_805_600_000L));
+        assertThat(TailStart.parse("--from", "2h", times))
+                .isEqualTo(new TailStart.AtTime(Instant.parse("2026-11-22T10:00:00Z")));
+        assertThatThrownBy(() -> TailStart.parse("--from", "-1", times)).isInstanceOf(UsageError.class);
     }
 }

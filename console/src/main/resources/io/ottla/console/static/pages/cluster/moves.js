@@ -54,11 +54,12 @@ export function moveReplicas(topic) {
       const wish = placement
         ? { replicas: numbers(replicas, 'Replicas') }
         : { factor: Number(factor) || null, nodes: numbers(nodes, 'On the nodes') };
-      const { moves } = await post('moves/plan', { topic, partitions: numbers(partitions, 'Partitions'), ...wish });
+      const chosen = numbers(partitions, 'Partitions');
+      const { moves, warnings } = await post('moves/plan', { topic, partitions: chosen, ...wish });
       const view = moves.length
         ? h('div.card', null, movesTable('Plan', [...ROUTE, numberColumn('To copy', 'bytes', formatBytes)], moves))
         : notice('good', 'The replicas are there already.');
-      return { moves, view, blocked: moves.length === 0 };
+      return { moves, view: [view, warnings.map((text) => notice('warning', text))], blocked: moves.length === 0 };
     },
     run: ({ throttle }, { moves }) =>
       post('moves', { moves, throttle: throttle || null }).then(() => 'The moves have started.'),

@@ -1,8 +1,8 @@
 import { consoleApi } from '../../core/api.js';
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
-import { badge, button, card, loaded } from '../../widgets/blocks.js';
-import { confirmChange } from '../../widgets/dialog.js';
+import { badge, button, card, loaded, notice } from '../../widgets/blocks.js';
+import { confirmChange, showResult } from '../../widgets/dialog.js';
 import { lossNotice } from '../../widgets/retention.js';
 import { column, pagedTable, pageOf, proseColumn, SearchBox } from '../../widgets/table.js';
 import { post, rowButton, withActions } from './actions.js';
@@ -43,8 +43,11 @@ function change(node, row) {
       node && field('scope', 'For', { options: { node: `Node ${node}`, cluster: 'All nodes' } }),
       loss({ name, value }),
     ],
-    run: ({ name, value, scope }) =>
-      post('settings', { node: scope === 'node' ? Number(node) : null, name: name.trim(), value }),
+    async run({ name, value, scope }) {
+      const owner = scope === 'node' ? Number(node) : null;
+      const { warnings } = await post('settings', { node: owner, name: name.trim(), value });
+      if (warnings) showResult('The setting is stored', notice('warning', warnings.join(' ')));
+    },
   });
 }
 

@@ -1,9 +1,10 @@
 import { consoleApi, path, request } from '../../core/api.js';
 import { formatAmount, formatCount } from '../../core/format.js';
 import { createStore, h, useEffect } from '../../core/view.js';
+import { missed, missedOrMisread, withDoubts } from './doubts.js';
 import { allSteps, isTail } from './search.js';
 import { notice } from '../../widgets/blocks.js';
-import { confirmChange } from '../../widgets/dialog.js';
+import { confirmChange, showResult } from '../../widgets/dialog.js';
 import { numberColumn, proseColumn, table } from '../../widgets/table.js';
 
 const FILES = { jsonl: 'JSON lines, which ottla produce --json reads', csv: 'CSV, for a spreadsheet' };
@@ -28,7 +29,9 @@ function longTask() {
 }
 
 const scope = (search) =>
-  isTail(search) ? 'from the beginning of the topic to its end' : 'from its start to the end of the topic';
+  `from ${isTail(search) ? 'the beginning of the topic' : 'its start'} to ${search.before ? 'its end time' : 'the end of the topic'}`;
+
+const warnings = (sentences) => sentences.map((text) => notice('warning', text));
 
 function save(name, parts) {
   const link = Object.assign(document.createElement('a'), {
@@ -50,17 +53,21 @@ function download(topic, { title, effect, name, search }) {
     async run({ file }) {
       // Excel needs the byte order mark to read UTF-8.
       const parts = file === 'csv' ? ['\uFEFF'] : [];
-      let [matches, scanned, undecoded] = [0, 0, 0];
+      let [matches, scanned, doubts] = [0, 0, undefined];
       for await (const step of allSteps(topic, { limit: DOWNLOAD_STEP, ...search, download: file }, task.signal)) {
         parts.push(new Blob([step.text]));
         matches += step.matches;
         scanned += step.scanned;
-        undecoded += step.undecoded;
+        doubts = withDoubts(doubts, step);
         task.report({ text: formatAmount(matches, 'record'), done: scanned, left: step.remaining });
       }
       save(`${name}.${file}`, parts);
-      const doubt = undecoded > 0 ? ` ${formatCount(undecoded)} others could not be decoded, and may match.` : '';
-      return `Downloaded ${formatAmount(matches, 'record')}.${doubt}`;
+      const done = `Downloaded ${formatAmount(matches, 'record')}.`;
+      // A JSON line says itself what was guessed, and keeps the bytes.
+      const read = file === 'csv' ? doubts : { ...doubts, guessed: 0, unreadable: 0 };
+      const sentences = missedOrMisread(search.until ? { ...read, held_back: 0 } : read);
+      if (sentences.length > 0) showResult('The file may be incomplete', [h('p', null, done), warnings(sentences)]);
+      return done;
     },
   });
 }
@@ -112,7 +119,7 @@ export function sendRecordBack(topic, record) {
 async function findLetters(topic, search, task) {
   const letters = [];
   const counts = new Map();
-  let [scanned, others] = [0, 0];
+  let [scanned, others, doubts] = [0, 0, undefined];
   for await (const step of allSteps(topic, { ...search, limit: LETTERS_STEP }, task.signal)) {
     for (const { partition, offset, dead_letter_of: origin } of step.records.filter((row) => row.dead_letter_of)) {
       letters.push({ partition, offset });
@@ -120,6 +127,7 @@ async function findLetters(topic, search, task) {
     }
     others += step.records.filter((row) => !row.dead_letter_of).length;
     scanned += step.scanned;
+    doubts = withDoubts(doubts, step);
     task.report({ text: `${formatCount(letters.length)} found`, done: scanned, left: step.remaining });
     if (letters.length > MAX_LETTERS)
       throw new Error(
@@ -134,6 +142,7 @@ async function findLetters(topic, search, task) {
     view: [
       table('Dead letters', ORIGINS, origins, 'The search finds no dead letter.'),
       others > 0 && notice('warning', `No header names the origin of ${formatAmount(others, 'other record')}.`),
+      warnings(missed(doubts)),
     ],
   };
 }

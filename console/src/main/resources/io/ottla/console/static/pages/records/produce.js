@@ -1,7 +1,8 @@
 import { consoleApi, path, request } from '../../core/api.js';
-import { indentJson, parseSettings } from '../../core/format.js';
+import { indentJson } from '../../core/format.js';
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
+import { headerFields, headersOf, headerValues } from './headers.js';
 import { loaded, notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 import { jsonView } from '../../widgets/json.js';
@@ -22,12 +23,12 @@ const FORMATS = {
 const SAME = { same: 'As in the original' };
 const SAMPLE_TIMEOUT_MS = 5000;
 
-const sampleUrl = (subject) => consoleApi('sample', { subject });
+const sampleUrl = (subject, version) => consoleApi('sample', { subject, version });
 const usualSubject = (topic, part) => `${topic}-${part.toLowerCase()}`;
 
 /** Shows the schema that will be used, or warns that the topic's schema will not be. */
-function SchemaHint({ subject, used }) {
-  const result = usePolling(sampleUrl(subject), 0);
+function SchemaHint({ subject, version, used }) {
+  const result = usePolling(sampleUrl(subject, version), 0);
   if (!used)
     return (
       result.data?.schema &&
@@ -50,13 +51,17 @@ function inputs(field, values, part, original) {
   const typed = format !== 'null' && format !== 'same';
   const usual = usualSubject(values.topic.trim(), part);
   const used = { schema: subject, same: original?.[part.toLowerCase()]?.schema?.subject }[format];
+  const schema = original?.[part.toLowerCase()]?.schema;
+  const own = schema?.subject === subject ? schema?.version : undefined;
   return h(
     'div.stack',
     null,
     field(`${part}Format`, `${part} format`, { options: { ...(original && SAME), ...FORMATS } }),
     format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
+    format === 'schema' &&
+      field(`${part}Version`, `${part} version`, { type: 'number', min: 1, placeholder: own ?? 'Newest' }),
     typed && field(part, part, { rows: 8 }),
-    format === 'schema' && subject && h(SchemaHint, { subject, used: true }),
+    format === 'schema' && subject && h(SchemaHint, { subject, version: values[`${part}Version`] || own, used: true }),
     format !== 'null' && used !== usual && h(SchemaHint, { subject: usual }),
   );
 }
@@ -66,9 +71,10 @@ function draftOf(values, part, initial, original) {
   const [format, subject, text] = [values[`${part}Format`], values[`${part}Subject`], values[part]];
   const kept = (name) => original && values[name] === initial[name];
   if (format === 'null') return null;
-  if (kept(`${part}Format`) && kept(`${part}Subject`) && kept(part)) return { format: 'same' };
+  const version = Number(values[`${part}Version`]) || undefined;
+  if (!version && kept(`${part}Format`) && kept(`${part}Subject`) && kept(part)) return { format: 'same' };
   const schema = kept(`${part}Subject`) ? original[part.toLowerCase()]?.schema : null;
-  return { format, text, subject, schema_id: schema?.id, message: schema?.message };
+  return { format, text, subject, version, schema_id: schema?.id, message: schema?.message };
 }
 
 /** The node keeps the partition of a record whose topic and key are unchanged. */
@@ -99,17 +105,15 @@ function produce(title, initial, original) {
         null,
         PARTS.map((part) => inputs(field, values, part, original)),
       ),
-      original && field('headersFormat', 'Headers of the record', { options: { ...SAME, typed: 'Typed' } }),
-      values.headersFormat === 'typed' &&
-        field('headers', 'Headers', { rows: 2, hint: 'One name=value on each line.' }),
+      original && field('headersFormat', 'Headers of the record', { options: { ...SAME, typed: 'Edited' } }),
+      values.headersFormat === 'typed' && headerFields(field, values, original),
     ],
     async run(values) {
-      const headers = parseSettings(values.headers).map(({ name, value }) => ({ name, text: value }));
       const written = await request('POST', consoleApi(path`topics/${values.topic.trim()}/records`), {
         partition: values.partition ? Number(values.partition) : null,
         key: draftOf(values, 'Key', initial, original),
         value: draftOf(values, 'Value', initial, original),
-        headers: values.headersFormat === 'typed' ? headers : null,
+        headers: values.headersFormat === 'typed' ? headersOf(values, original) : null,
         source: original && { topic: original.topic, partition: original.partition, offset: original.offset },
       });
       return `Written to partition ${written.partition} at offset ${written.offset}.`;
@@ -145,16 +149,7 @@ function formatOf(payload) {
 
 /** A topic that Ottla needs is not offered as the target. */
 export function produceAgain({ summary: { name }, purpose }, record) {
-  const isLine = ({ name: header, value }) =>
-    value && !value.truncated && !/[\n=]/.test(header) && !value.text.includes('\n');
-  const initial = {
-    topic: purpose ? '' : name,
-    headersFormat: 'same',
-    headers: record.headers
-      .filter((header) => isLine(header) && ['text', 'json'].includes(header.value.format))
-      .map((header) => `${header.name}=${header.value.text}`)
-      .join('\n'),
-  };
+  const initial = { topic: purpose ? '' : name, headersFormat: 'same', ...headerValues(record) };
   for (const part of PARTS) {
     const payload = record[part.toLowerCase()];
     initial[`${part}Format`] = formatOf(payload);

@@ -12,6 +12,7 @@ import { refreshAll } from '../../core/polling.js';
 import { changeQuery, changedUrl } from '../../core/router.js';
 import { h, useState } from '../../core/view.js';
 import { downloadMatches, sendMatchesBack } from './bulk.js';
+import { missed } from './doubts.js';
 import { formatSelects, formatsOf } from './formats.js';
 import { RecordPanel, placeOf } from './record.js';
 import { isTail, useSearch } from './search.js';
@@ -58,13 +59,19 @@ function openRow({ target }) {
 const toggle = (label, on, change) =>
   button(label, () => change(!on), { class: 'switch', role: 'switch', 'aria-checked': on });
 
+const isTime = (text) => /^\d+$/.test(text) && Number(text) < 2.5e14;
+
 function Filters({ search }) {
-  const at = Number(search.at);
   const time = wallClock(
-    search.from === 'timestamp' && at >= 0 && at < 2.5e14 ? at : Math.floor(Date.now() / 1000) * 1000,
+    search.from === 'timestamp' && isTime(search.at) ? Number(search.at) : Math.floor(Date.now() / 1000) * 1000,
   );
-  const { field, values, submit } = useForm({ ...search, time, offset: search.from === 'offset' ? search.at : '0' });
-  const apply = ({ from, partition, key, text, where, offset, time: chosen }) =>
+  const { field, values, submit } = useForm({
+    ...search,
+    time,
+    offset: search.from === 'offset' ? search.at : '0',
+    end: isTime(search.before) ? wallClock(Number(search.before)) : '',
+  });
+  const apply = ({ from, partition, key, text, where, offset, time: chosen, end }) =>
     changeQuery({
       from,
       partition,
@@ -72,6 +79,7 @@ function Filters({ search }) {
       text,
       where,
       at: { offset, timestamp: parseWallClock(chosen) }[from],
+      before: end ? parseWallClock(end) : null,
       cursor: null,
     });
   return h(
@@ -85,6 +93,7 @@ function Filters({ search }) {
         step: 0.001,
         required: true,
       }),
+    field('end', 'End before', { type: 'datetime-local', step: 0.001 }),
     field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
     field('key', 'Key equals'),
     field('text', 'Contains text'),
@@ -94,8 +103,7 @@ function Filters({ search }) {
 }
 
 function footer(found, tail, onMore) {
-  const { rows, scanned, remaining, undecoded, passed, searching, last } = found;
-  const open = last.open_transactions;
+  const { rows, scanned, remaining, undecoded, incomparable, passed, searching, last } = found;
   return h(
     'div.pager.padded.spread',
     null,
@@ -104,8 +112,7 @@ function footer(found, tail, onMore) {
       { role: searching ? 'status' : undefined },
       `${formatCount(rows.length)} shown of ${formatCount(scanned)} read.`,
       passed > 0 && ` The first ${formatAmount(passed, 'row')} made room.`,
-      open.length > 0 && ` An open transaction holds back the last records of partition ${open.join(', ')}.`,
-      undecoded > 0 && ` ${formatAmount(undecoded, 'record')} could not be decoded, and may match after all.`,
+      missed({ ...last, undecoded, incomparable }).map((sentence) => ` ${sentence}`),
       remaining > 0 ? ` ${formatAmount(remaining, 'offset')} to go.` : ` This is the ${tail ? 'beginning' : 'end'}.`,
     ),
     searching
@@ -124,7 +131,7 @@ function emptyText({ searching, remaining, absentField }, search, live) {
   if (searching) return 'Searching…';
   if (search.from === 'end' && live) return 'Waiting for records…';
   if (remaining > 0) return 'No record matches so far.';
-  return search.key || search.text || search.where ? 'No record matches.' : 'There is no record here yet.';
+  return search.key || search.text || search.where || search.before ? 'No record matches.' : 'There is no record here yet.';
 }
 
 function Results({ name, topic, search, formats, query }) {
@@ -139,7 +146,7 @@ function Results({ name, topic, search, formats, query }) {
   };
   // A phone shows the records first.
   const [unfolded, setUnfolded] = useState(
-    !tail || Boolean(search.key || search.text || search.where || search.partition),
+    !tail || Boolean(search.key || search.text || search.where || search.partition || search.before),
   );
   const folding = { class: !unfolded && 'wide-only' };
   const switchZone = (on) => {
@@ -175,8 +182,8 @@ function Results({ name, topic, search, formats, query }) {
 }
 
 export function RecordsTab({ name, query, topic }) {
-  const { from = 'newest', at, partition, key, text, where, cursor } = query;
-  const search = { from, at, partition, key, text, where, cursor };
+  const { from = 'newest', at, partition, key, text, where, before, cursor } = query;
+  const search = { from, at, partition, key, text, where, before, cursor };
   const formats = formatsOf(query);
   inUtc.use();
   return [

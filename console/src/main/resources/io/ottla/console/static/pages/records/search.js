@@ -41,6 +41,7 @@ const begin = (tail) => (state, step) => ({
   newer: step.cursor,
   scanned: step.scanned,
   undecoded: step.undecoded,
+  incomparable: step.incomparable,
   absentField: step.absent_field,
   remaining: step.remaining,
 });
@@ -52,6 +53,7 @@ const counted = (state, step) => ({
   failures: 0,
   scanned: state.scanned + step.scanned,
   undecoded: state.undecoded + step.undecoded,
+  incomparable: state.incomparable + step.incomparable,
   absentField: step.scanned === 0 ? state.absentField : (state.absentField || state.scanned === 0) && step.absent_field,
 });
 

@@ -25,9 +25,20 @@ export function changeCompatibility(subject, level) {
     fields: (field) => field('compatibility', 'Level', { options: LEVELS }),
     async run(values) {
       if (values.compatibility) return request('PUT', path`config/${subject}`, values);
-      return request('DELETE', path`config/${subject}`).catch(unless404);
+      return unsetLevel(subject);
     },
   });
+}
+
+/** A deletion would also take the metadata and the rules. A configuration that stays inherits no level, so it gets the default's. */
+async function unsetLevel(subject) {
+  const own = await request('GET', path`config/${subject}`).catch(unless404);
+  if (Object.keys(own ?? {}).every((name) => name === 'compatibilityLevel'))
+    return request('DELETE', path`config/${subject}`).catch(unless404);
+  const context = subject.match(/^:\.[^:]*:/)?.[0];
+  const inherited = await request('GET', `${context ? path`config/${context}` : 'config'}?defaultToGlobal=true`);
+  await request('PUT', path`config/${subject}`, { compatibility: inherited.compatibilityLevel });
+  return 'The other settings stay. So the level is a copy of the default, and does not follow its changes.';
 }
 
 /** What is to be removed is not there. */

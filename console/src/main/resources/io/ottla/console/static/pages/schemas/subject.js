@@ -2,6 +2,7 @@ import { path } from '../../core/api.js';
 import { usePolling, useRight } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { changeCompatibility, deleteSubject, deleteVersion } from './changes.js';
+import { versionDetails } from './details.js';
 import { diffView } from './diff.js';
 import { registerSchema } from './register.js';
 import { badge, button, card, dangerButton, figures, loaded, pageHeader, primaryButton } from '../../widgets/blocks.js';
@@ -57,6 +58,7 @@ export function SubjectPage({ name, query }) {
         null,
         loaded(after, ({ schema }) => h('div.padded', null, jsonView(schema))),
       ),
+      after.data && versionDetails(after.data),
     ]),
   ];
 }

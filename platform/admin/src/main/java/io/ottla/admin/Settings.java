@@ -1,0 +1,204 @@
+package io.ottla.admin;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+/** Shows and changes the settings of one node, of all nodes, of a topic or of a group, or a node's log levels. */
+public final class Settings {
+    private static final Map<String, String> DELETING = Map.of(
+            "retention.ms", "Records older than the new limit",
+            "retention.bytes", "The oldest records of partitions above the new limit",
+            "cleanup.policy", "Records that the new policy does not keep");
+
+    /** A broker begins the documentation of such a setting with these words, and gives the reason in the first line. */
+    private static final String NO_EFFECT = "It has no effect in Ottla.";
+
+    private static final Set<String> READ_AT_START = Set.of("listeners");
+
+    private final Admin admin;
+    private final ConfigResource resource;
+
+    /**
+     * One setting.
+     *
+     * @param value null if there is none, or if it is a secret
+     * @param source where the value comes from: node, cluster, file, group or default
+     * @param readOnly whether a change needs the node's file and a restart
+     */
+    public record Setting(
+            String name,
+            @Nullable String value,
+            String source,
+            boolean secret,
+            boolean readOnly,
+            String documentation) {}
+
+    private Settings(Admin admin, ConfigResource.Type type, String name) {
+        this.admin = admin;
+        this.resource = new ConfigResource(type, name);
+    }
+
+    /** The defaults of all nodes. Only those that were set are listed. */
+    public static Settings ofCluster(Admin admin) {
+        return new Settings(admin, ConfigResource.Type.BROKER, "");
+    }
+
+    /** The settings of a broker that is up. */
+    public static Settings ofNode(Admin admin, int id) {
+        return new Settings(admin, ConfigResource.Type.BROKER, running(admin, id));
+    }
+
+    /** The log levels of a broker that is up. A change lasts until its next start. */
+    public static Settings ofLoggers(Admin admin, int id) {
+        return new Settings(admin, ConfigResource.Type.BROKER_LOGGER, running(admin, id));
+    }
+
+    /** The settings of a group, which need not exist yet. */
+    public static Settings ofGroup(Admin admin, String group) {
+        return new Settings(admin, ConfigResource.Type.GROUP, group);
+    }
+
+    /** The settings of a topic. */
+    public static Settings ofTopic(Admin admin, String topic) {
+        return new Settings(admin, ConfigResource.Type.TOPIC, topic);
+    }
+
+    /** The client would wait for any other node until it times out. */
+    private static String running(Admin admin, int id) {
+        List<Integer> ids = result(admin.describeCluster().nodes()).stream()
+                .map(Node::id)
+                .sorted()
+                .toList();
+        if (!ids.contains(id)) {
+            throw new InvalidRequestException("node " + id + " is not a running broker; those are " + ids);
+        }
+        return Integer.toString(id);
+    }
+
+    /** The settings by name. */
+    public List<Setting> list() {
+        DescribeConfigsOptions options = new DescribeConfigsOptions().includeDocumentation(true);
+        return result(admin.describeConfigs(List.of(resource), options).all()).values().stream()
+                .flatMap(config -> config.entries().stream())
+                .map(entry -> new Setting(
+                        entry.name(),
+                        entry.isSensitive() ? null : entry.value(),
+                        source(entry.source()),
+                        entry.isSensitive(),
+                        entry.isReadOnly(),
+                        Objects.requireNonNullElse(entry.documentation(), "")))
+                .sorted(Comparator.comparing(Setting::name))
+                .toList();
+    }
+
+    /** The value of one setting. Empty too for a caller without DESCRIBE_CONFIGS. */
+    public Optional<String> value(String name) {
+        return visible().stream()
+                .filter(setting -> setting.name().equals(name))
+                .findAny()
+                .map(Setting::value);
+    }
+
+    private List<Setting> visible() {
+        try {
+            return list();
+        } catch (AuthorizationException hidden) {
+            return List.of();
+        }
+    }
+
+    /** Names those of these settings that are stored here and change nothing, with the reason. */
+    public List<String> withoutEffect(Collection<String> names) {
+        if (resource.isDefault()) {
+            // Only a node describes the settings that were not set.
+            return ofNode(
+                            admin,
+                            result(admin.describeCluster().nodes())
+                                    .iterator()
+                                    .next()
+                                    .id())
+                    .withoutEffect(names);
+        }
+        List<String> warnings = new ArrayList<>();
+        for (Setting setting : names.isEmpty() ? List.<Setting>of() : visible()) {
+            if (names.contains(setting.name()) && setting.documentation().startsWith(NO_EFFECT)) {
+                warnings.add(setting.name()
+                        + setting.documentation()
+                                .lines()
+                                .findFirst()
+                                .orElseThrow()
+                                .substring("It".length()));
+            } else if (names.contains(setting.name()) && READ_AT_START.contains(setting.name())) {
+                warnings.add(setting.name()
+                        + " has no effect here. A node opens only the listeners of its file and its options.");
+            }
+        }
+        return warnings;
+    }
+
+    private static String source(ConfigEntry.ConfigSource source) {
+        return switch (source) {
+            case DYNAMIC_BROKER_CONFIG, DYNAMIC_BROKER_LOGGER_CONFIG -> "node";
+            case DYNAMIC_DEFAULT_BROKER_CONFIG -> "cluster";
+            case STATIC_BROKER_CONFIG -> "file";
+            case DYNAMIC_GROUP_CONFIG -> "group";
+            default -> "default";
+        };
+    }
+
+    /** What a change of a setting can destroy; empty if nothing. {@code value} is null if the setting is unset. */
+    public static Optional<String> loss(String name, @Nullable String value) {
+        boolean unlimited = value != null && value.strip().equals("-1");
+        String ofTopic = name.replaceFirst("^log[.]", "");
+        return Optional.ofNullable(unlimited ? null : DELETING.get(ofTopic))
+                .map(records -> records + " are deleted for good"
+                        + (ofTopic.equals(name) ? "." : ", in every topic without its own " + ofTopic + "."));
+    }
+
+    /** Sets all of these values or none. Times and sizes may have {@link Units}. */
+    public void set(Map<String, String> values) {
+        alter(Units.expand(values).entrySet().stream()
+                .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), AlterConfigOp.OpType.SET))
+                .toList());
+    }
+
+    /** Removes values, so that the next source counts again. Refuses a name that is not set here. */
+    public void unset(Collection<String> names) {
+        boolean ofGroup = resource.type() == ConfigResource.Type.GROUP;
+        String own = ofGroup ? "group" : resource.isDefault() ? "cluster" : "node";
+        Map<String, String> sources = list().stream().collect(Collectors.toMap(Setting::name, Setting::source));
+        for (String name : names) {
+            String source = sources.get(name);
+            if (!own.equals(source)) {
+                throw new InvalidRequestException(name + " is not set for the " + own
+                        + (source == null ? "" : "; the source of its value is '" + source + "'"));
+            }
+        }
+        alter(names.stream()
+                .distinct()
+                .map(name -> new AlterConfigOp(new ConfigEntry(name, ""), AlterConfigOp.OpType.DELETE))
+                .toList());
+    }
+
+    private void alter(List<AlterConfigOp> changes) {
+        result(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+    }
+}

@@ -1,0 +1,2 @@
+/** ACLs, users and quotas. */
+package io.ottla.admin.access;

@@ -1,0 +1,89 @@
+package io.ottla.admin.balance;
+
+import static io.ottla.clients.KafkaResults.result;
+
+import io.ottla.admin.Partitions;
+import io.ottla.admin.Visibility;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
+
+/** Elects the leaders of partitions at an operator's request. */
+public final class Elections {
+    /** What an unclean election costs. */
+    public static final String LOSS =
+            "A replica that is not in sync becomes the leader. The records that it lacks are lost for good, even acknowledged ones. Only a replica that returns with them keeps them for a while, as a stray log.";
+
+    private final Admin admin;
+
+    /** The election in one partition. {@code problem} is null if it has a new leader. */
+    public record Outcome(
+            String topic, int partition, @Nullable String problem) {}
+
+    /** Acts with this client's rights. */
+    public Elections(Admin admin) {
+        this.admin = admin;
+    }
+
+    /** Makes the first replica the leader in every partition of the cluster. Those that it leads already are left out. */
+    public List<Outcome> preferred() {
+        return elect(ElectionType.PREFERRED, null);
+    }
+
+    /** The same for these partitions of a topic, or for all of it. */
+    public List<Outcome> preferred(String topic, List<Integer> partitions) {
+        return elect(
+                ElectionType.PREFERRED,
+                Partitions.of(admin, topic, partitions).stream()
+                        .map(one -> new TopicPartition(topic, one.partition()))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Those of a topic's partitions that have no leader; with null, those of all topics. Refuses if there is none. */
+    public List<TopicPartition> leaderless(@Nullable String topic, List<Integer> partitions) {
+        Map<String, List<TopicPartitionInfo>> topics =
+                topic == null ? Partitions.ofAllTopics(admin) : Map.of(topic, Partitions.of(admin, topic, partitions));
+        List<TopicPartition> found = topics.entrySet().stream()
+                .flatMap(one -> one.getValue().stream()
+                        .filter(partition -> !Partitions.hasLeader(partition))
+                        .map(partition -> new TopicPartition(one.getKey(), partition.partition())))
+                .sorted(Partitions.ORDER)
+                .toList();
+        if (found.isEmpty()) {
+            throw new InvalidRequestException(
+                    topic != null || Visibility.ofAllTopics(admin)
+                            ? "each of these partitions has a leader, so none needs an unclean election"
+                            : "each partition that you may describe has a leader; ACLs may hide others from you");
+        }
+        return found;
+    }
+
+    /** Gives each of these {@link #leaderless} partitions any running replica as its leader. See {@link #LOSS}. */
+    public List<Outcome> unclean(List<TopicPartition> partitions) {
+        return elect(ElectionType.UNCLEAN, Set.copyOf(partitions));
+    }
+
+    private List<Outcome> elect(ElectionType type, @Nullable Set<TopicPartition> partitions) {
+        return result(admin.electLeaders(type, partitions).partitions()).entrySet().stream()
+                .filter(one -> one.getValue()
+                        .filter(ElectionNotNeededException.class::isInstance)
+                        .isEmpty())
+                .sorted(Map.Entry.comparingByKey(Partitions.ORDER))
+                .map(one -> new Outcome(
+                        one.getKey().topic(),
+                        one.getKey().partition(),
+                        one.getValue()
+                                .map(failure -> Objects.requireNonNullElse(failure.getMessage(), "the election failed"))
+                                .orElse(null)))
+                .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/** Describes and resets groups of every kind. */
+package io.ottla.admin.group;

@@ -1,0 +1,91 @@
+package io.ottla.admin.topic;
+
+import io.ottla.admin.Settings;
+import io.ottla.clients.KafkaResults;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a share group's failed records go.
+ *
+ * @param records the offsets between its start and its end; null if the topic is missing, hidden or does not answer
+ */
+public record DeadLetterTopic(String topic, @Nullable Long records) {
+    /** The group setting that names it. */
+    public static final String SETTING = "errors.deadletterqueue.topic.name";
+
+    private static final String ENABLE = "errors.deadletterqueue.group.enable";
+
+    /** Empty if the group has none, or the caller may not see the group's settings. Blocks. */
+    public static Optional<DeadLetterTopic> of(Admin admin, String group) {
+        try {
+            return Settings.ofGroup(admin, group).list().stream()
+                    .filter(setting -> setting.name().equals(SETTING))
+                    .flatMap(setting -> Stream.ofNullable(setting.value()))
+                    .filter(topic -> !topic.isEmpty())
+                    .findFirst()
+                    .map(topic -> new DeadLetterTopic(topic, records(admin, topic)));
+        } catch (AuthorizationException hidden) {
+            return Optional.empty();
+        }
+    }
+
+    /** Why brokers cannot write dead letters to this topic, as far as the caller may see. Blocks. */
+    public static Optional<String> obstacle(Admin admin, String topic) {
+        try {
+            int broker = KafkaResults.result(admin.describeCluster().nodes())
+                    .iterator()
+                    .next()
+                    .id();
+            Map<String, String> node =
+                    values(admin, new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(broker)));
+            String prefix = node.getOrDefault(SETTING + ".prefix", "");
+            if (!topic.startsWith(prefix)) {
+                return Optional.of("does not begin with '" + prefix + "'");
+            }
+            if (!KafkaResults.result(admin.listTopics().names()).contains(topic)) {
+                return Optional.of("does not exist. Create it with " + ENABLE + "=true")
+                        .filter(missing ->
+                                !Boolean.parseBoolean(node.get("errors.deadletterqueue.auto.create.topics.enable")));
+            }
+            return Boolean.parseBoolean(values(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic))
+                            .get(ENABLE))
+                    ? Optional.empty()
+                    : Optional.of("lacks the setting " + ENABLE + "=true");
+        } catch (ApiException hidden) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> values(Admin admin, ConfigResource resource) {
+        Map<String, String> values = new HashMap<>();
+        KafkaResults.result(admin.describeConfigs(List.of(resource)).all())
+                .values()
+                .forEach(config -> config.entries()
+                        .forEach(entry -> values.put(entry.name(), Objects.requireNonNullElse(entry.value(), ""))));
+        return values;
+    }
+
+    private static @Nullable Long records(Admin admin, String topic) {
+        try {
+            return TopicUse.records(
+                    admin,
+                    KafkaResults.result(admin.describeTopics(List.of(topic)).allTopicNames()).values().stream()
+                            .flatMap(found -> found.partitions().stream())
+                            .map(partition -> new TopicPartition(topic, partition.partition()))
+                            .toList());
+        } catch (ApiException unknown) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Finds and aborts transactions. */
+package io.ottla.admin.transaction;

@@ -1,0 +1,74 @@
+package io.ottla.records.exchange;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.records.codec.UnfitData;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.CRC32C;
+
+/** A decoded line has each part twice, and only one form is written. Checksums show an edit of the other, which would be lost. */
+public final class LineEdits {
+    private static final List<String> PARTS = List.of("key", "value", "headers");
+
+    private LineEdits() {}
+
+    static void addChecksums(ObjectNode line) {
+        ObjectNode sums = line.withObjectProperty("decoding").putObject("checksums");
+        PARTS.forEach(part -> sums.put(
+                part, checksum(line.path(part)) + checksum(line.path("decoded").path(part))));
+    }
+
+    /**
+     * Refuses a line in which only the unused form of a part was edited.
+     *
+     * @param usesDecoded whether the decoded form is written, and not the bytes
+     */
+    public static void requireUsed(JsonNode line, String part, boolean usesDecoded) {
+        String sums = line.path("decoding").path("checksums").path(part).asText();
+        JsonNode decoded = line.path("decoded").path(part);
+        if (decoded.isMissingNode()) {
+            return;
+        }
+        boolean sameBytes = sums.startsWith(checksum(line.path(part)));
+        boolean sameDecoded = sums.endsWith(checksum(decoded));
+        if (sameBytes && !sameDecoded && !usesDecoded) {
+            throw new UnfitData(
+                    "decoded." + part + " was edited, but the field " + part + " would be written; edit that field"
+                            + (part.equals("headers")
+                                    ? ""
+                                    : ", or encode the decoded data with "
+                                            + (part.equals("key") ? "--key-schema" : "--schema")));
+        }
+        if (sameDecoded && !sameBytes && usesDecoded) {
+            throw new UnfitData(
+                    "the field " + part + " was edited, but decoded." + part + " would be encoded; edit that instead");
+        }
+    }
+
+    private static String checksum(JsonNode data) {
+        CRC32C sum = new CRC32C();
+        add(data, sum);
+        return HexFormat.of().toHexDigits((int) sum.getValue());
+    }
+
+    /** Tools such as jq reorder fields and round numbers to doubles. That is no edit. */
+    private static void add(JsonNode data, CRC32C sum) {
+        sum.update(data.getNodeType().name().getBytes(UTF_8));
+        if (data.isObject()) {
+            data.propertyStream().sorted(Map.Entry.comparingByKey()).forEach(field -> {
+                sum.update(field.getKey().getBytes(UTF_8));
+                add(field.getValue(), sum);
+            });
+        } else if (data.isArray()) {
+            data.forEach(item -> add(item, sum));
+        } else {
+            String text = data.isNumber() ? Double.toHexString(Double.parseDouble(data.asText()) + 0.0) : data.asText();
+            sum.update(text.getBytes(UTF_8));
+        }
+        sum.update(0);
+    }
+}

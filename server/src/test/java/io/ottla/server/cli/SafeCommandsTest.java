@@ -1,0 +1,283 @@
+package io.ottla.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
+import io.ottla.server.Node;
+import io.ottla.server.options.NodeOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands choose one cluster, ask before they destroy, and say what they leave out. */
+class SafeCommandsTest {
+    @TempDir
+    static Path folder;
+
+    private static OnNode cluster;
+
+    @BeforeAll
+    static void start() {
+        System.setProperty("ottla.config.home", folder.toString());
+        cluster = new OnNode(Node.start(NodeOptions.dev(folder.resolve("node")).onFreePorts()), folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        System.clearProperty("ottla.config.home");
+        cluster.node().close();
+    }
+
+    @Test
+    void aProfileKeepsBrokersAndUrlTogether() throws IOException {
+        Node node = cluster.node();
+        CapturedCli.run(0, "profile add prod -b " + node.kafka() + " --url " + node.httpUrl());
+        CapturedCli.run(0, "topic create profiled --profile prod");
+        CapturedCli.run(0, "schema register profiled-value " + cluster.file("\"long\"") + " --profile prod");
+        CapturedCli.run(0, "produce profiled --schema --profile prod --file " + cluster.file("5"));
+
+        assertThat(CapturedCli.run(0, "tail profiled --decode --profile prod").out())
+                .isEqualTo("5\n");
+        assertThat(CapturedCli.expect(0, "connect list --profile prod")).doesNotContain("8080");
+        assertThat(CapturedCli.expect(
+                        1,
+                        "produce profiled --schema --profile prod -b localhost:"
+                                + node.kafka().port()))
+                .as("other brokers may be another cluster's")
+                .contains("name it with --url");
+        assertThat(CapturedCli.run(0, "topic delete profiled --profile prod").err())
+                .isEqualTo("The cluster is prod, at " + node.kafka() + ".\n");
+        assertThat(CapturedCli.expect(1, "topic list --profile prd")).contains("did you mean 'prod'?");
+        assertThat(CapturedCli.expect(1, "profile add prod -b other:9092")).contains("--replace");
+        assertThat(CapturedCli.expect(2, "profile add ../prod -b other:9092")).contains("letters");
+    }
+
+    @Test
+    void aProfileHidesItsPasswordAndAsksNoOtherCluster() throws IOException {
+        CapturedCli.run(
+                0, "profile add far -b 192.0.2.1:9092 --login bob --login-password-file " + cluster.file("tëa \"x\\"));
+        Path file = folder.resolve("ottla/profiles/far.properties");
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
+        assertThat(CapturedCli.expect(0, "profile list --json")).contains("bob").doesNotContain("tëa");
+        assertThat(CapturedCli.expect(1, "connect list --profile far")).contains("has no URL");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThat(CapturedCli.expect(1, "connect list --profile far")).contains("chmod 600");
+        CapturedCli.run(0, "profile delete far");
+        assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void aPersonIsAskedBeforeALossAndAScriptIsNot() {
+        String brokers = " -b " + cluster.node().kafka();
+        cluster.run(0, "topic create asked");
+        cluster.run(
+                0, "group reset asked --topic asked --to-earliest --execute --undo-file " + folder.resolve("asked"));
+
+        for (String command :
+                List.of("group delete asked", "topic alter asked --config retention.ms=6m", "topic delete asked")) {
+            CapturedCli refused = new CapturedCli();
+            assertThat(refused.answering("no\n", command + brokers)).isOne();
+            assertThat(refused.err())
+                    .contains("The cluster is at " + cluster.node().kafka(), "nothing was changed");
+        }
+        assertThat(new CapturedCli().answering("asked\n", "group delete asked" + brokers))
+                .isZero();
+        assertThat(cluster.run(0, "topic delete asked").err()).isEmpty();
+    }
+
+    @Test
+    void aNameCannotForgeLines() {
+        cluster.run(0, "topic create forged");
+        cluster.run(
+                0,
+                "group reset a\033[2K\nb --topic forged --to-earliest --execute --undo-file "
+                        + folder.resolve("forged"));
+
+        assertThat(cluster.run(0, "group list").out())
+                .contains("a\\u001b[2K\\u000ab")
+                .doesNotContain("\033");
+    }
+
+    @Test
+    void aTopicSettingWithoutEffectIsNamed() {
+        assertThat(cluster.run(0, "topic create idle --config preallocate=true --config retention.ms=1d")
+                        .err())
+                .isEqualTo("warning: preallocate has no effect in Ottla. Segment files grow as they are written.\n");
+    }
+
+    @Test
+    void bothFrontEndsCountWhatATransactionHoldsBack() throws Exception {
+        cluster.run(0, "produce held --file " + cluster.file("first"));
+        var open = cluster.openTransaction("held");
+        try {
+            cluster.run(0, "produce held --file " + cluster.file("late\n".repeat(1_000)));
+
+            assertThat(cluster.run(0, "tail held --contains late").err())
+                    .contains("holds back 1,001 offsets of partition 0");
+            assertThat(cluster.run(0, "tail held --from 0 --until 1 --isolation read_committed")
+                            .out())
+                    .isEqualTo("first\n");
+            assertThat(cluster.http("GET", "/console/api/topics/held/records?from=beginning&download=csv", "")
+                            .path("held_back")
+                            .asInt())
+                    .isEqualTo(1_001);
+        } finally {
+            open.close(Duration.ZERO);
+        }
+    }
+
+    @Test
+    void bothFrontEndsEndAtATime() throws Exception {
+        long begin = System.currentTimeMillis() - 60_000;
+        StringBuilder lines = new StringBuilder();
+        for (int second = 0; second < 5; second++) {
+            lines.append("{\"value\":\"v%d\",\"timestamp\":%d}\n".formatted(second, begin + 1_000 * second));
+        }
+        cluster.run(0, "produce timed --json --keep-time --file " + cluster.file(lines.toString()));
+        long end = begin + 3_000;
+
+        assertThat(cluster.run(0, "tail timed --from 1 --until @" + end).out()).isEqualTo("v1\nv2\n");
+        assertThat(cluster.run(0, "tail timed -n 1 --until @" + end).out()).isEqualTo("v2\n");
+        assertThat(cluster.run(0, "tail timed --where value=v0~or~value=v4 --until @" + end)
+                        .out())
+                .isEqualTo("v0\n");
+        assertThat(cluster.run(0, "tail timed --from " + end).err()).contains("write @" + end);
+        assertThat(cluster.http("GET", "/console/api/topics/timed/records?before=" + end, "")
+                        .findValuesAsText("offset"))
+                .containsExactly("2", "1", "0");
+    }
+
+    @Test
+    void aFollowerReadsPartitionsThatAreAdded() throws Exception {
+        cluster.run(0, "produce growing --file " + cluster.file("old"));
+        CapturedCli tail = new CapturedCli();
+        var ended = CompletableFuture.supplyAsync(() -> tail.execute(
+                ("tail growing -f --from beginning -n 2 -b " + cluster.node().kafka()).split(" ")));
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> tail.out().contains("old"));
+
+        cluster.run(0, "topic alter growing --partitions 2");
+        cluster.run(0, "produce growing --partition 1 --file " + cluster.file("new"));
+
+        assertThat(ended.get(1, TimeUnit.MINUTES)).isZero();
+        assertThat(tail.out()).isEqualTo("old\nnew\n");
+    }
+
+    @Test
+    void anEditOfTheUnusedFormIsRefused() throws IOException {
+        cluster.run(0, "produce edited --file " + cluster.file("{\"amount\":19.90,\"id\":1}"));
+        String line = cluster.run(0, "tail edited --json --decode").out();
+
+        assertThat(cluster.run(
+                                1,
+                                "produce edited --json --file "
+                                        + cluster.file(line.replace("\"amount\":19.90", "\"amount\":5")))
+                        .err())
+                .contains("decoded.value was edited");
+        cluster.run(
+                0,
+                "produce edited --json --file "
+                        + cluster.file(line.replace("\"amount\":19.90,\"id\":1", "\"id\":1,\"amount\":19.9")));
+        cluster.run(0, "produce edited --json --file " + cluster.file(line.replace("19.90", "7")));
+        assertThat(cluster.run(0, "tail edited -n 1").out()).isEqualTo("{\"amount\":7,\"id\":1}\n");
+    }
+
+    @Test
+    void anOlderVersionTakesWhatTheNewestRefuses() throws Exception {
+        String record = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}%s]}";
+        cluster.run(
+                0,
+                "schema register versions-value "
+                        + cluster.file(record.formatted(",{\"name\":\"old\",\"type\":\"int\"}")));
+        cluster.run(0, "schema register versions-value " + cluster.file(record.formatted("")));
+
+        cluster.run(0, "produce versions --schema-version 1 --file " + cluster.file("{\"id\":1,\"old\":2}"));
+        cluster.http(
+                "POST",
+                "/console/api/topics/versions/records",
+                "{'value':{'format':'schema','version':1,'text':'{\\'id\\':3,\\'old\\':4}'}}");
+        cluster.run(
+                0,
+                "produce versions --json --schema --file "
+                        + cluster.file(
+                                cluster.run(0, "tail versions --json --decode").out()));
+
+        assertThat(cluster.run(0, "tail versions --decode").out())
+                .isEqualTo("{\"id\":1,\"old\":2}\n{\"id\":3,\"old\":4}\n".repeat(2));
+        assertThat(cluster.run(1, "produce versions --schema-version 9").err()).contains("there is no version 9");
+    }
+
+    @Test
+    void aDescriptorFileReadsAndWritesPlainMessages() throws IOException {
+        FieldDescriptorProto id = FieldDescriptorProto.newBuilder()
+                .setName("id")
+                .setNumber(1)
+                .setType(FieldDescriptorProto.Type.TYPE_INT32)
+                .build();
+        FileDescriptorProto.Builder shop = FileDescriptorProto.newBuilder()
+                .setName("shop.proto")
+                .setPackage("shop")
+                .setSyntax("proto3");
+        List.of("Key", "Order")
+                .forEach(name -> shop.addMessageType(
+                        DescriptorProto.newBuilder().setName(name).addField(id)));
+        String file = " --descriptor-file "
+                + Files.write(
+                        folder.resolve("shop.desc"),
+                        FileDescriptorSet.newBuilder().addFile(shop).build().toByteArray());
+        String both = file + " --message Order --key-message shop.Key";
+
+        cluster.run(0, "produce plain --key-separator ; --file " + cluster.file("{\"id\":1};{\"id\":150}") + both);
+
+        assertThat(cluster.run(0, "tail plain --keys --key-as hex --value-as hex")
+                        .out())
+                .isEqualTo("08 01\t08 96 01\n");
+        assertThat(cluster.run(0, "tail plain --keys --where id=150" + both).out())
+                .isEqualTo("{\"id\":1}\t{\"id\":150}\n");
+        assertThat(cluster.run(2, "tail plain" + file).err()).contains("shop.Key, shop.Order");
+        assertThat(cluster.run(2, "tail plain --descriptor-file " + cluster.file("syntax = \"proto3\";"))
+                        .err())
+                .contains("protoc --include_imports");
+    }
+
+    @Test
+    void unsettingALevelKeepsTheOtherSettings() throws Exception {
+        cluster.http("PUT", "/config/:.team:", "{'compatibility':'FULL'}");
+        cluster.http("PUT", "/config/:.team:kept", "{'compatibility':'NONE','compatibilityGroup':'major'}");
+
+        assertThat(cluster.run(0, "schema compatibility :.team:kept --unset").out())
+                .isEqualTo("FULL\n");
+        assertThat(cluster.http("GET", "/config/:.team:kept", "")
+                        .path("compatibilityGroup")
+                        .asText())
+                .isEqualTo("major");
+    }
+
+    @Test
+    void untouchedHeadersKeepTheirBytes() throws Exception {
+        String kept = "{\"key\":\"a\",\"value\":{\"base64\":\"/wA=\"}},{\"key\":\"a\",\"value\":null}";
+        cluster.run(0, "produce headed --json --file " + cluster.file("{\"value\":\"v\",\"headers\":[" + kept + "]}"));
+
+        cluster.http(
+                "POST",
+                "/console/api/topics/headed/records",
+                "{'value':{'format':'same'},'source':{'partition':0,'offset':0},'headers':[{'same':0},{'same':1},{'name':'b','text':'c'}]}");
+
+        assertThat(cluster.run(0, "tail headed --from 1 --json").out())
+                .contains("[" + kept + ",{\"key\":\"b\",\"value\":\"c\"}]");
+    }
+}
