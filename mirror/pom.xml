@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>keys</artifactId>
     </dependency>
     <dependency>

@@ -1,9 +1,11 @@
 package io.ottla.actors.metadata;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -60,18 +62,22 @@ public final class Links {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether the link keeps a local retention. Its mirrors then delete by their own settings, and not with their source. */
-    public static boolean keepsRetention(MetadataImage image, String link) {
-        return KEPT_RETENTION
-                .matcher(image.config(resource(link)).getOrDefault(KEEP, ""))
-                .find();
+    /**
+     * Whether a mirror deletes by its own settings, and not with its source. Its link keeps a local retention, or has noted that the
+     * topic has a history which the source lacks.
+     */
+    public static boolean keepsRetention(MetadataImage image, String link, String topic) {
+        Map<String, String> settings = image.config(resource(link));
+        return KEPT_RETENTION.matcher(settings.getOrDefault(KEEP, "")).find()
+                || settings.containsKey(
+                        "keeper.history." + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** A topic's settings for its replicas. A mirror has no retention of its own unless its link keeps one (safety rule L13). */
+    /** A topic's settings for its replicas. A mirror has no retention of its own unless it keeps one (safety rule L13). */
     public static Map<String, String> replicaSettings(MetadataImage image, TopicImage topic) {
         Map<String, String> settings = new HashMap<>(image.config(ConfigResource.topic(topic.name())));
         if (topic.mirrorState().mirrored()
-                && !keepsRetention(image, topic.mirror().orElseThrow().link())) {
+                && !keepsRetention(image, topic.mirror().orElseThrow().link(), topic.name())) {
             settings.put("retention.ms", "-1");
             settings.put("retention.bytes", "-1");
         }

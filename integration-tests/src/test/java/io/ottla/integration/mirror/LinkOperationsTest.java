@@ -100,13 +100,21 @@ class LinkOperationsTest {
                 Map.of(start, Instant.ofEpochMilli(hourAgoMs + 1_500).toString())));
         json(WEST.tryLink("ended", EAST, "", Map.of(start, "latest")));
         EAST.write("ended", "d");
-        EAST.create("ended-later", "x", "y");
+        EAST.create("ended-later");
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            List.of("x", "y")
+                    .forEach(text -> result(producer.send(
+                            new ProducerRecord<>("ended-later", 0, hourAgoMs, null, text.getBytes(UTF_8)))));
+        }
+        EAST.commit("ended", 1);
 
         // A mirror copies whole batches, and the time lies in the second one.
         WEST.awaitRecords("timed", "1:b", "2:c");
         WEST.awaitRecords("ended", "3:d");
         WEST.awaitRecords("ended-table", "0:a", "1:b", "2:c");
         WEST.awaitRecords("ended-later", "0:x", "1:y");
+        WEST.awaitCommitted("ended", 3);
+        WEST.awaitLink("ended", "/warnings/unread records", "ended will skip");
         WEST.awaitStatus("timed", "/mirror_lags/0/lost_records", "0");
     }
 
@@ -149,7 +157,9 @@ class LinkOperationsTest {
         soon(() -> assertThat(WEST.get(LINKS + "/frozen").path("problems")).isEmpty());
         assertThat(WEST.act("frozen", "failover")).contains("held back");
         assertThat(WEST.actOn("frozen", "frozen-out", "failover")).isEqualTo("writable");
-        soon(() -> assertThat(WEST.get(LINKS + "/frozen").path("warnings")).isEmpty());
+        soon(() -> assertThat(WEST.get(LINKS + "/frozen").path("warnings").fieldNames())
+                .toIterable()
+                .containsExactly("not mirrored"));
     }
 
     @Test

@@ -279,7 +279,7 @@ class LinkTest {
 
         EAST.commit("again-other", 1);
         WEST.awaitCommitted("again-other", 1);
-        WEST.awaitLink("again", "/warnings/group offsets", "again-0 cannot catch up");
+        WEST.awaitLink("again", "/warnings/stopped mirrors", "again-0 cannot catch up");
     }
 
     @Test

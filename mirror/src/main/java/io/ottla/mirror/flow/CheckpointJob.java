@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.clients.TopicState;
 import io.ottla.mirror.flow.offsets.MirrorRecords;
 import io.ottla.mirror.flow.offsets.OffsetHistory;
@@ -11,9 +12,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.connect.mirror.Checkpoint;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class CheckpointJob extends FlowJob {
     private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
     private final Map<Key, Checkpoint> written = new HashMap<>();
     private final EpochEnds epochEnds = new EpochEnds(source);
+    private Set<String> shares = Set.of();
     private String topicId = "";
     private @Nullable Clients clients;
     private @Nullable List<String> groups;
@@ -57,12 +60,16 @@ final class CheckpointJob extends FlowJob {
         // Syncs are read before offsets. Otherwise an offset of a deleted topic could meet the syncs of its successor.
         Clients open = catchUp();
         if (isDue("refresh.groups", 2) || groups == null) {
-            groups = result(source.admin().listGroups().valid()).stream()
+            List<GroupListing> listed = result(source.admin().listGroups().valid()).stream()
                     .filter(group -> group.protocol().isEmpty()
-                            || Set.of("consumer", "streams").contains(group.protocol()))
-                    .map(GroupListing::groupId)
-                    .filter(flow.rules().groups::shouldReplicateGroup)
+                            || Set.of("consumer", "streams", "share").contains(group.protocol()))
+                    .filter(group -> flow.rules().groups.shouldReplicateGroup(group.groupId()))
                     .toList();
+            groups = listed.stream().map(GroupListing::groupId).toList();
+            shares = listed.stream()
+                    .filter(group -> group.protocol().equals("share"))
+                    .map(GroupListing::groupId)
+                    .collect(Collectors.toSet());
         }
         Set<String> existing = new HashSet<>(groups);
         written.keySet().removeIf(key -> !existing.contains(key.group()));
@@ -80,8 +87,10 @@ final class CheckpointJob extends FlowJob {
                 .forEach(info -> online.add(new TopicPartition(name, info.partition()))));
         for (String group : existing) {
             flow.problems().attempt("group " + group, () -> {
-                List<Checkpoint> checkpoints = translate(group, online);
-                if (emit) {
+                // A reader of checkpoints would take a share group for a consumer group.
+                boolean emits = emit && !shares.contains(group);
+                List<Checkpoint> checkpoints = emits || commit ? translate(group, online) : List.of();
+                if (emits) {
                     emit(open.producer(), checkpoints);
                 }
                 if (commit && !checkpoints.isEmpty()) {
@@ -180,18 +189,21 @@ final class CheckpointJob extends FlowJob {
             }
         }
         try {
-            if (!forward.isEmpty()) {
+            if (!forward.isEmpty() && shares.contains(group)) {
+                Map<TopicPartition, Long> starts = new HashMap<>();
+                forward.forEach((partition, offset) -> starts.put(partition, offset.offset()));
+                result(target.admin().alterShareGroupOffsets(group, starts).all());
+            } else if (!forward.isEmpty()) {
                 result(target.admin().alterConsumerGroupOffsets(group, forward).all());
             }
-        } catch (UnknownMemberIdException e) {
+        } catch (UnknownMemberIdException | GroupNotEmptyException e) {
             // The group has members on the target, and they own its offsets.
         }
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> committed(Cluster cluster, String group) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(
-                result(cluster.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
-        offsets.values().removeIf(Objects::isNull);
-        return offsets;
+    /** For a share group, its start offsets. */
+    private Map<TopicPartition, OffsetAndMetadata> committed(Cluster cluster, String group) {
+        return new HashMap<>(GroupPositions.read(cluster.admin(), group, shares.contains(group))
+                .offsets());
     }
 }

@@ -90,10 +90,22 @@ final class TopicJob extends FlowJob {
         if (copy == null) {
             target.create(new NewTopic(remote, partitions, target.replicas("replication.factor", 2))
                     .configs(flow.rules().wanted(source.config(original.name()))));
+            syncNewConfig(original.name(), remote);
         } else if (copy.partitions().size() < partitions) {
             result(target.admin()
                     .createPartitions(Map.of(remote, NewPartitions.increaseTo(partitions)))
                     .all());
+        }
+    }
+
+    /** It must precede the target's next retention check. */
+    private void syncNewConfig(String name, String remote) {
+        try {
+            if (settings.interval("sync.topic.configs", 600).isPresent()) {
+                syncConfig(name, remote);
+            }
+        } catch (KafkaException e) {
+            LOG.debug("The next round syncs the settings of {}", remote, e);
         }
     }
 

@@ -145,7 +145,31 @@ final class TopicRules implements AutoCloseable {
                 changes.add(new AlterConfigOp(present, AlterConfigOp.OpType.DELETE));
             }
         }
+        changes.addAll(longerRetention(source, target));
         return changes;
+    }
+
+    /** A retention in the file of the source's brokers is not copied. The target's default must not be shorter, or it deletes the copies. */
+    private List<AlterConfigOp> longerRetention(Config source, Config target) {
+        List<AlterConfigOp> changes = new ArrayList<>();
+        for (String name : List.of("retention.ms", "retention.bytes")) {
+            ConfigEntry original = source.get(name);
+            ConfigEntry present = target.get(name);
+            if (original != null
+                    && present != null
+                    && original.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
+                    && present.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                    && configs.shouldReplicateConfigProperty(name)
+                    && limit(original) > limit(present)) {
+                changes.add(new AlterConfigOp(new ConfigEntry(name, original.value()), AlterConfigOp.OpType.SET));
+            }
+        }
+        return changes;
+    }
+
+    private static long limit(ConfigEntry retention) {
+        long limit = Long.parseLong(retention.value());
+        return limit < 0 ? Long.MAX_VALUE : limit;
     }
 
     private boolean isCopied(ConfigEntry entry) {

@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Applies the {@link StallRule} to the partitions of one link and to the problems of its keeper. Thread-safe. */
 public final class LinkStalls {
     private static final int MAX_SHOWN = 1_000;
+    private static final int SKIPS_IN_VAIN = 3;
 
     private final Map<TopicPartition, Watched> partitions = new HashMap<>();
     private final Map<String, StallRule> problems = new HashMap<>();
@@ -29,6 +30,21 @@ public final class LinkStalls {
     private static final class Watched {
         final StallRule rule = new StallRule();
         long end = -1;
+        long lost = -1;
+        int skips;
+        long lagAtSkip;
+
+        /** Whether it keeps skipping what the source deletes, and never gets nearer to the end. */
+        boolean losesGround(long lostNow, long lag) {
+            if (lost >= 0 && lostNow > lost) {
+                skips++;
+                lagAtSkip = lag;
+            } else if (lag <= lagAtSkip / 2) {
+                skips = 0;
+            }
+            lost = lostNow;
+            return skips >= SKIPS_IN_VAIN;
+        }
     }
 
     /** The stalls that the link's keeper has published, by subject. */
@@ -86,7 +102,12 @@ public final class LinkStalls {
                     return first;
                 });
                 long end = copied.getOrDefault(partition, -1L);
-                if (watched.end >= 0 && end > watched.end) {
+                long lag = written.getOrDefault(partition, -1L) - end;
+                boolean losesGround = end >= 0
+                        && lag >= 0
+                        && watched.losesGround(
+                                mirror.number(partition, "lost.records").orElse(0L), lag);
+                if (watched.end >= 0 && end > watched.end && !losesGround) {
                     watched.rule.progressed(nowMs);
                 }
                 watched.end = end < 0 ? watched.end : end;
@@ -96,6 +117,8 @@ public final class LinkStalls {
                             "its failover waits for a leader and the in-sync replicas of each partition", nowMs);
                 } else if (!reason.isEmpty()) {
                     watched.rule.failed(partition + ": " + reason, nowMs);
+                } else if (losesGround) {
+                    watched.rule.failed(partition + ": the source deletes records faster than they are copied", nowMs);
                 } else if (!mirror.isCopying(partition) || written.getOrDefault(partition, -1L) > end) {
                     watched.rule.waiting(nowMs);
                 } else {

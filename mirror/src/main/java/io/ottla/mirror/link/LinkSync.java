@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -77,11 +79,18 @@ public final class LinkSync {
         Set<String> selected = new HashSet<>(topics.selected());
         Set<String> gone = new HashSet<>(failedOver);
         gone.removeIf(topic -> mirrors.containsKey(topic) || selected.contains(topic));
+        Set<String> unmirrored = new TreeSet<>(link.findsTopics() ? selected : Set.of());
+        unmirrored.removeIf(
+                topic -> mirrors.containsKey(topic) ? mirrors.get(topic).isLinked() : !failedOver.contains(topic));
+        topics.checkFormer(unmirrored.stream()
+                .flatMap(topic -> Stream.ofNullable(mirrors.get(topic)))
+                .toList());
         selected.removeIf(topic -> mirrors.containsKey(topic) || failedOver.contains(topic));
         // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
         selected.removeAll(Notes.PROMOTE.read(link).keySet());
         if (link.findsTopics()) {
             topics.create(topics.plan(selected));
+            topics.noteBegun();
         }
 
         // Read again: connecting can take long, and a topic that has failed over must keep its settings.
@@ -102,6 +111,17 @@ public final class LinkSync {
         });
         topics.problems().forEach((topic, reason) -> problems.put(TOPIC + topic, reason));
         warnings.clear();
+        attempt(
+                "history",
+                problems,
+                () -> History.review(link, source, target, active)
+                        .forEach((topic, effect) -> warnings.put("history of " + topic, effect)));
+        if (!unmirrored.isEmpty()) {
+            warnings.put(
+                    "not mirrored",
+                    GroupSync.named(unmirrored)
+                            + " left the link: to mirror one again, reverse it, or delete it here and run 'resume --all'");
+        }
         topics.untiered().forEach((topic, reason) -> warnings.put(TOPIC + topic, reason));
         topics.skipped().ifPresent(text -> warnings.put("topics", text));
         acls.warning().filter(text -> link.settings().syncsAcls()).ifPresent(text -> warnings.put("acls", text));

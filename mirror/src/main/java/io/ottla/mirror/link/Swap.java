@@ -76,6 +76,7 @@ public record Swap(Link link, LinkAdmin source, LinkAdmin target) {
                     arguments.put(partition.partition() + "." + field, here.text(partition, field));
                 }
             }
+            History.note(source, linkBack(), topic, History.of(source, target, here.partitions()));
             source.changeMirror(MirrorAction.REVERSE, topic, arguments, false);
         }
         if (pause) {

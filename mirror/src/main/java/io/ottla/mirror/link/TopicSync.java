@@ -8,8 +8,8 @@ import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.mirror.link.admin.MirrorTopic;
+import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.admin.TopicSettings;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -90,13 +91,28 @@ public final class TopicSync {
         Map<String, Map<String, String>> plan = new TreeMap<>();
         succeeded(source.describe("", originals.keySet()))
                 .forEach((topic, config) -> plan.put(topic, arguments(requireNonNull(originals.get(topic)), config)));
-        settings.start().ifPresent(time -> addStartOffsets(plan, originals, time));
+        if (settings.start().isPresent() || (!plan.isEmpty() && beginsAtEnd())) {
+            addStartOffsets(plan, originals);
+        }
         return plan;
     }
 
+    /** It reads the link again, because a command may have ended the first pass since. */
+    private boolean beginsAtEnd() {
+        return settings.startsAtEnd()
+                && (!target.links().containsKey(link.name())
+                        || Notes.BEGUN.read(target.link(link.name())).isEmpty());
+    }
+
+    /** Ends the first pass of a link that begins at the end. A topic that appears later has only new records. */
+    public void noteBegun() {
+        if (settings.startsAtEnd() && Notes.BEGUN.read(link).isEmpty()) {
+            Notes.BEGUN.put(target, link.name(), List.of("topics"), entry -> "");
+        }
+    }
+
     /** A compacted topic is copied whole, because its old records are current values. */
-    private void addStartOffsets(
-            Map<String, Map<String, String>> plan, Map<String, TopicDescription> originals, Instant time) {
+    private void addStartOffsets(Map<String, Map<String, String>> plan, Map<String, TopicDescription> originals) {
         List<TopicPartition> partitions = new ArrayList<>();
         plan.forEach((topic, arguments) -> {
             if (!arguments.getOrDefault("config.cleanup.policy", "").contains("compact")) {
@@ -105,7 +121,9 @@ public final class TopicSync {
                         .forEach(info -> partitions.add(new TopicPartition(topic, info.partition())));
             }
         });
-        Answers<TopicPartition, Long> starts = source.offsetsAt(partitions, time.toEpochMilli());
+        Answers<TopicPartition, Long> starts = settings.start()
+                .map(time -> source.offsetsAt(partitions, time.toEpochMilli()))
+                .orElseGet(() -> source.ends(partitions, IsolationLevel.READ_COMMITTED));
         starts.values().forEach((partition, offset) -> {
             if (offset > 0) {
                 requireNonNull(plan.get(partition.topic()))
@@ -156,6 +174,20 @@ public final class TopicSync {
         return originals;
     }
 
+    /** Reports the topics that have left the link, and whose source has been made anew since. No reverse can join those again. */
+    void checkFormer(List<MirrorTopic> former) {
+        Map<String, TopicDescription> originals =
+                source.topics(MirrorTopic.namesOf(former)).values();
+        for (MirrorTopic mirror : former) {
+            TopicDescription original = originals.get(mirror.name());
+            if (original != null && !mirror.isCopyOf(original)) {
+                problems.put(
+                        mirror.name(),
+                        "the source topic was recreated: delete it here and run 'resume --all', or exclude it");
+            }
+        }
+    }
+
     /** Reports the paused mirrors whose sources have grown. */
     void checkPaused(List<MirrorTopic> paused) {
         Map<String, TopicDescription> originals =
@@ -173,9 +205,13 @@ public final class TopicSync {
         Map<String, Config> originals = succeeded(source.describe("", topics));
         Map<String, List<AlterConfigOp>> changes = new HashMap<>();
         Map<String, List<AlterConfigOp>> tiering = new HashMap<>();
+        // A reverse may have come after this pass read the link.
+        Map<String, String> histories = Notes.HISTORY.read(topics.isEmpty() ? link : target.link(link.name()));
         succeeded(target.describe("", originals.keySet())).forEach((topic, copy) -> {
             Config original = requireNonNull(originals.get(topic));
-            changes.put(topic, TopicSettings.changes(original, copy, settings.kept()));
+            List<String> kept = new ArrayList<>(settings.kept());
+            kept.addAll(History.keepsSettings(histories, topic) ? History.RETENTION : List.of());
+            changes.put(topic, TopicSettings.changes(original, copy, kept));
             tiering.put(topic, TopicSettings.tiering(original, copy, settings.kept()));
         });
         tiering.values().removeIf(List::isEmpty);

@@ -67,12 +67,12 @@ public final class SourceLinks implements SourceFeeds {
             this.partition = new SourcePartition(
                     handle.id().topicPartition(),
                     mirror.sourceTopicId(),
-                    (answer, followsCuts) ->
-                            handle.tell(new Partition.FromSource(this, forMirror(mirror, answer), followsCuts)));
+                    (answer, followsCuts) -> handle.tell(new Partition.FromSource(
+                            this, forMirror(mirror, handle.id().topicPartition().topic(), answer), followsCuts)));
         }
 
-        private SourceAnswer forMirror(MirrorImage mirror, SourceAnswer answer) {
-            if (!Links.keepsRetention(context.metadata().image(), mirror.link())) {
+        private SourceAnswer forMirror(MirrorImage mirror, String topic, SourceAnswer answer) {
+            if (!Links.keepsRetention(context.metadata().image(), mirror.link(), topic)) {
                 return answer;
             }
             if (answer instanceof SourceAnswer.OutOfRange range) {

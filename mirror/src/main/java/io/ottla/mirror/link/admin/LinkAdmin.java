@@ -195,6 +195,11 @@ public record LinkAdmin(Admin admin) {
         return offsets(partitions, OffsetSpec.latest(), isolation);
     }
 
+    /** Log start offsets. */
+    public Answers<TopicPartition, Long> starts(Collection<TopicPartition> partitions) {
+        return offsets(partitions, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+    }
+
     /** The offsets of the first committed records at or after a time, or else the last stable offsets. */
     public Answers<TopicPartition, Long> offsetsAt(Collection<TopicPartition> partitions, long timeMs) {
         // The ends come first, so that a record that arrives between the two requests is not passed.

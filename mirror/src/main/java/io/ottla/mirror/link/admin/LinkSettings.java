@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +31,7 @@ public final class LinkSettings {
     public static final String START = "mirror.start.offset.spec";
 
     private static final String EARLIEST = "earliest";
+    private static final String LATEST = "latest";
     private static final String UNSCOPED = "0.1.0";
     private static final String SCHEMAS = "_schemas";
     private static final String SUBJECT_ACL_PREFIX = "subject:";
@@ -116,20 +116,9 @@ public final class LinkSettings {
         }
     }
 
-    /** Replaces {@code latest} by the time. A topic that appears later is then copied from its first record. */
-    public static Map<String, String> withStartFixed(Map<String, String> given, Instant now) {
-        Map<String, String> fixed = new HashMap<>(given);
-        fixed.computeIfPresent(
-                START,
-                (name, value) -> value.strip().equalsIgnoreCase("latest")
-                        ? now.truncatedTo(ChronoUnit.MILLIS).toString()
-                        : value);
-        return fixed;
-    }
-
     private static Optional<Instant> start(String text) {
         try {
-            return text.equalsIgnoreCase(EARLIEST)
+            return text.equalsIgnoreCase(EARLIEST) || text.equalsIgnoreCase(LATEST)
                     ? Optional.empty()
                     : Optional.of(Instant.ofEpochMilli(
                             Math.max(0, OffsetDateTime.parse(text).toInstant().toEpochMilli())));
@@ -139,7 +128,12 @@ public final class LinkSettings {
         }
     }
 
-    /** The time of the first records that a new mirror copies; empty for all records. */
+    /** Whether the mirrors of the first pass begin at the end of their source. */
+    public boolean startsAtEnd() {
+        return values.getString(START).equalsIgnoreCase(LATEST);
+    }
+
+    /** The time of the first records that a new mirror copies, if one is set. */
     public Optional<Instant> start() {
         return start;
     }

@@ -31,6 +31,10 @@ public enum Notes {
     SOURCE_FROZEN,
     /** It has an entry once all topics have left the link. The link then mirrors no new ones. */
     SEARCH_ENDED,
+    /** The reversed topics that do not delete with their source; see {@code History}. Brokers read it too. */
+    HISTORY,
+    /** It has an entry once the link has begun its mirrors at the end. Later ones are copied whole. */
+    BEGUN,
     /** By subject: since when it has stood still, and why. */
     STALL,
     /** By subject: what works as set, but may not be meant. */

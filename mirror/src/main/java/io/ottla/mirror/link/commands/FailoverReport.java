@@ -137,6 +137,7 @@ final class FailoverReport {
                                 ofTopic.startsWith(MirrorTopic.FEWER_PARTITIONS) ? ofTopic : "",
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.SUBJECT, ""),
+                                problems.getOrDefault(OffsetWarnings.EARLY, ""),
                                 withCopiedOffsets.contains(topic.name())
                                         ? "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results"
                                         : aboutOffsets)

@@ -18,7 +18,6 @@ import io.ottla.parts.MirrorState;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.Stall;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +58,7 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
             store(link, id, dryRun);
             if (!dryRun) {
                 topics.create(plan);
+                topics.noteBegun();
             }
             return selected.stream()
                     .map(topic -> topics.problems().containsKey(topic)
@@ -78,9 +78,8 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
             throw new InvalidRequestException("a link cannot be named " + name + ": use letters or digits");
         }
         LinkSettings.checkNames(given.keySet());
-        Map<String, String> values = LinkSettings.withStartFixed(given, Instant.now());
-        var unused = new LinkSettings(values);
-        Link link = new Link(name, values, Set.of());
+        var unused = new LinkSettings(given);
+        Link link = new Link(name, given, Set.of());
         store(link, "unknown", true);
         return link;
     }
@@ -95,14 +94,17 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     void alter(String name, Map<String, String> set, Set<String> unset) {
         LinkSettings.checkNames(set.keySet());
         LinkSettings.checkNames(unset);
-        Map<String, String> values = LinkSettings.withStartFixed(set, Instant.now());
-        var unused = new LinkSettings(values);
+        var unused = new LinkSettings(set);
+        Map<String, String> values = new HashMap<>(set);
         Set<String> removed = new HashSet<>(unset);
         // Without a value, the link would count as one of 0.1.0.
         if (removed.remove(LinkSettings.ACL_SCOPE)) {
             values.put(LinkSettings.ACL_SCOPE, DEFAULT_ACL_SCOPE);
         }
         target.changeLink(name, LinkAction.UPDATE, values, removed, dryRun);
+        if (set.containsKey(LinkSettings.START) && !dryRun) {
+            Notes.BEGUN.forget(target, target.link(name), entry -> true);
+        }
         if (set.containsKey("topics") && !dryRun) {
             Notes.SEARCH_ENDED.forget(target, target.link(name), entry -> true);
         }

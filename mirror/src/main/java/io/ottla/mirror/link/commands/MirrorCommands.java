@@ -11,6 +11,7 @@ import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.mirror.link.groups.OffsetWarnings;
 import io.ottla.parts.MirrorState;
 import java.util.List;
 import java.util.Map;
@@ -69,10 +70,20 @@ final class MirrorCommands {
         note(promoting, Promotion.CANCELLED);
         forget(Notes.SWAP, promoting::contains);
         forget(Notes.SEARCH_ENDED, entry -> all || !promoting.isEmpty());
+        if (all) {
+            Set<String> existing = target.topicNames();
+            forget(Notes.FAILED_OVER, topic -> !existing.contains(topic));
+        }
         act(MirrorAction.RESUME);
         if (acceptLoss) {
             refuseWithoutSource();
             act(MirrorAction.ACCEPT);
+            // With --all, or where partitions stand still, an operator means those and not a topic's history.
+            forget(
+                    Notes.HISTORY,
+                    topic -> !all
+                            && mirrors.containsKey(topic)
+                            && mirrors.get(topic).partitions().stream().allMatch(mirrors.get(topic)::isCopying));
         }
         return finish("resumed");
     }
@@ -123,7 +134,8 @@ final class MirrorCommands {
         swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
         note(mirrors.keySet(), Promotion.REQUESTED);
         Map<String, String> problems = Notes.PROBLEM.read(link);
-        String aboutGroups = Notes.WARNING.read(link).getOrDefault(GroupSync.SUBJECT, "");
+        Map<String, String> warnings = Notes.WARNING.read(link);
+        String aboutGroups = warnings.getOrDefault(GroupSync.SUBJECT, warnings.getOrDefault(OffsetWarnings.EARLY, ""));
         for (String name : mirrors.keySet()) {
             String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))

@@ -4,6 +4,7 @@ import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
 import io.ottla.clients.ClusterClients;
+import io.ottla.mirror.link.History;
 import io.ottla.mirror.link.LinkPart;
 import io.ottla.mirror.link.SourceCluster;
 import io.ottla.mirror.link.admin.Answers;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -51,20 +53,36 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                     .toList();
             Map<String, MirrorTopic> own = links.target().mirrors(names);
             Map<String, MirrorTopic> copies = copies(source, names);
+            Set<String> atSource = source.topicNames();
+            for (String name : names) {
+                if (atSource.contains(name)
+                        && link.settings().selectsTopic(name)
+                        && !isLinked(own, name)
+                        && !isLinked(copies, name)) {
+                    results.putIfAbsent(
+                            name,
+                            TopicResult.refusal(
+                                    name,
+                                    "the source's topic is no writable copy of this one: delete it here to mirror the source's, or exclude it"));
+                }
+            }
             links.target().topics(copies.keySet()).all().forEach((name, local) -> {
                 MirrorTopic copy = requireNonNull(copies.get(name));
-                MirrorTopic here = own.get(name);
                 if (!copy.values().containsKey(MirrorTopic.SOURCE_TOPIC_ID) || !copy.isCopyOf(local)) {
                     return;
                 }
-                if (here != null && here.isLinked()) {
+                if (isLinked(own, name)) {
                     results.put(name, TopicResult.done(name, "already a mirror"));
                 } else if (copy.is(MirrorState.WRITABLE)) {
-                    results.put(name, attempt(source, local, copy, Optional.ofNullable(here)));
+                    results.put(name, attempt(source, local, copy, Optional.ofNullable(own.get(name))));
                 }
             });
             return List.copyOf(results.values());
         }
+    }
+
+    private static boolean isLinked(Map<String, MirrorTopic> mirrors, String topic) {
+        return mirrors.containsKey(topic) && mirrors.get(topic).isLinked();
     }
 
     private static Map<String, MirrorTopic> copies(LinkAdmin source, List<String> names) {
@@ -110,13 +128,16 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
     private TopicResult reverse(LinkAdmin source, TopicDescription original, Map<TopicPartition, CommonEnd> cuts) {
         String name = original.name();
         CutRecords tail = CutRecords.of(name, cuts, links.target());
+        Optional<History> history = History.of(links.target(), source, cuts.keySet());
+        String outlook = history.map(found -> "; " + found.effect()).orElse("") + gapRemark(source, cuts);
         if (links.dryRun() || (tail.offsets() > 0 && !confirmed)) {
-            return preview(tail, "");
+            return preview(tail, outlook);
         }
         links.target().changeMirror(MirrorAction.FREEZE, name, Map.of(), false);
         try {
             if (links.target().awaitState(List.of(name), MirrorState.READ_ONLY).isEmpty()) {
-                throw new KafkaException("it has an open transaction or lacks replicas");
+                throw new KafkaException(
+                        "it lacks replicas, or has an open transaction that 'ottla transaction list' shows");
             }
             tail = CutRecords.of(name, cuts, links.target());
             if (tail.offsets() > 0 && !confirmed) {
@@ -128,6 +149,8 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
             }
             long saved = tail.save(clients, links.target());
             rewindGroups(name, cuts);
+            String groups = GroupsAhead.lower(links.target(), source, link.settings(), cuts.keySet());
+            History.note(links.target(), link.name(), name, history);
             Map<String, String> arguments = new HashMap<>(Map.of(
                     "link",
                     link.name(),
@@ -138,14 +161,25 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
             return new TopicResult(
                     name,
                     false,
-                    tail.offsets() == 0
-                            ? "mirroring"
-                            : "mirroring; saved " + saved + " records to " + tail.archive() + tierRemark(name),
+                    (tail.offsets() == 0
+                                    ? "mirroring"
+                                    : "mirroring; saved " + saved + " records to " + tail.archive() + tierRemark(name))
+                            + outlook
+                            + groups,
                     tail.offsets());
         } catch (KafkaException e) {
             return TopicResult.refusal(
                     name, Answers.reason(e) + "; the topic stays read-only: repeat the command, or unfreeze it");
         }
+    }
+
+    private static String gapRemark(LinkAdmin source, Map<TopicPartition, CommonEnd> cuts) {
+        Map<TopicPartition, Long> starts = source.starts(cuts.keySet()).all();
+        return cuts.entrySet().stream()
+                        .anyMatch(cut -> starts.getOrDefault(cut.getKey(), 0L)
+                                > cut.getValue().offset())
+                ? "; the source has deleted the records that follow, so it stands as GAP until 'resume --accept-loss' drops all that it has"
+                : "";
     }
 
     private String tierRemark(String topic) {

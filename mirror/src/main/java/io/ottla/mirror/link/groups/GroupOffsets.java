@@ -2,6 +2,8 @@ package io.ottla.mirror.link.groups;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -20,6 +22,21 @@ public final class GroupOffsets {
             }
         });
         return clamped;
+    }
+
+    /** Raises offsets to the starts of their mirrors, and returns their groups. A reset policy could skip the mirror's records too. */
+    static Set<String> raise(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> groups, Map<TopicPartition, Long> starts) {
+        Set<String> raised = new TreeSet<>();
+        groups.forEach((group, offsets) -> offsets.replaceAll((partition, offset) -> {
+            long start = starts.getOrDefault(partition, 0L);
+            if (offset.offset() >= start) {
+                return offset;
+            }
+            raised.add(group);
+            return new OffsetAndMetadata(start, offset.metadata());
+        }));
+        return raised;
     }
 
     /**

@@ -119,6 +119,12 @@ public final class GroupSync {
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
+        boolean beganLate = settings.startsAtEnd() || settings.start().isPresent();
+        warnings.raised(
+                beganLate
+                        ? GroupOffsets.raise(
+                                wanted, target.starts(ends.values().keySet()).values())
+                        : Set.of());
         var current = kinds.committed(target, wanted.keySet());
         // There is no answer about share groups that this cluster does not serve. They hold no promote up.
         warnings.sharesUnserved(wanted.keySet()
@@ -242,7 +248,8 @@ public final class GroupSync {
         return commits.failures();
     }
 
-    static String named(Collection<?> things) {
+    /** The first few, for a message. */
+    public static String named(Collection<?> things) {
         return things.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
                 + (things.size() > NAMED ? " and others" : "");
     }

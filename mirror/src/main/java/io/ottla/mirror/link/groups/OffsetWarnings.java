@@ -13,6 +13,9 @@ import org.apache.kafka.common.TopicPartition;
  * stopped is still missing at a failover, so it stays as a warning.
  */
 public final class OffsetWarnings {
+    /** The subject of the warning about groups that have not read up to the start of a mirror. */
+    public static final String EARLY = "unread records";
+
     private static final String NO_GROUPS =
             "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
                     + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
@@ -25,6 +28,7 @@ public final class OffsetWarnings {
     private final Set<String> examined = new HashSet<>();
     private Set<String> unstarted = Set.of();
     private List<TopicPartition> passed = List.of();
+    private Set<String> raised = Set.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -59,6 +63,11 @@ public final class OffsetWarnings {
         passed = stopped;
     }
 
+    /** The groups whose offsets lie before the start of a mirror. */
+    void raised(Set<String> groups) {
+        raised = groups;
+    }
+
     /** A round has compared the offsets in all partitions of these topics. */
     void examined(Collection<String> topics) {
         examined.addAll(topics);
@@ -91,9 +100,15 @@ public final class OffsetWarnings {
         }
         if (!passed.isEmpty() && !linked.isEmpty()) {
             warnings.put(
-                    GroupSync.HELD,
-                    "they are copied although " + GroupSync.named(passed)
+                    "stopped mirrors",
+                    "group offsets are copied although " + GroupSync.named(passed)
                             + " cannot catch up, so after a failover a group may have passed input whose results are missing there");
+        }
+        if (!raised.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    EARLY,
+                    "after a move, " + GroupSync.named(raised)
+                            + " will skip the unread records before the mirrors' start");
         }
         return warnings;
     }

@@ -2,8 +2,10 @@ package io.ottla.server.cli.mirror;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.server.cli.output.Table;
+import io.ottla.server.cli.output.Words;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Set;
 
 /** Prints the JSON of links for people. */
 final class LinkTables {
@@ -38,6 +40,7 @@ final class LinkTables {
     static void status(PrintStream out, Iterable<JsonNode> links, JsonNode mirrors) {
         Table table = new Table("LINK", "TOPIC", "STATE", "PARTITIONS", "LAG", "REASON");
         long lag = 0;
+        int left = 0;
         boolean exact = true;
         for (JsonNode mirror : mirrors) {
             boolean known = mirror.path("lag_is_exact").asBoolean();
@@ -50,12 +53,18 @@ final class LinkTables {
                     mirror.hasNonNull("stalled") ? stall(mirror) : text(mirror, "reason"));
             lag += mirror.path("lag").asLong();
             exact = exact && known;
+            left += Set.of("WRITABLE", "FREEZING", "READ_ONLY").contains(text(mirror, "state")) ? 1 : 0;
         }
         table.print(out);
-        out.println(
-                exact || lag > 0
-                        ? "a failover now would lose " + (exact ? "" : "at least ") + lag + " offsets"
-                        : "what a failover now would lose is unknown");
+        if (left > 0) {
+            out.println("not mirrored: " + Words.count(left, "topic"));
+        }
+        if (left == 0 || left < mirrors.size()) {
+            out.println(
+                    exact || lag > 0
+                            ? "a failover now would lose " + (exact ? "" : "at least ") + lag + " offsets"
+                            : "what a failover now would lose is unknown");
+        }
         links.forEach(link -> problems(out, link));
     }
 

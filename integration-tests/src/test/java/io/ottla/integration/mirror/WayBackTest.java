@@ -1,0 +1,174 @@
+package io.ottla.integration.mirror;
+
+import static io.ottla.clients.KafkaResults.result;
+import static io.ottla.integration.mirror.RunningFlow.awaitValues;
+import static io.ottla.integration.mirror.RunningFlow.setting;
+import static io.ottla.integration.mirror.Side.LINKS;
+import static io.ottla.integration.mirror.Side.json;
+import static io.ottla.integration.mirror.Side.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.integration.SmallClusters;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The way back after a failover loses nothing, and names what it leaves out. */
+@Tag("system")
+@Tag("part:mirror")
+class WayBackTest {
+    private static final Map<String, String> FROM_THE_END = Map.of("mirror.start.offset.spec", "latest");
+    private static final Side EAST =
+            new Side(SmallClusters.builder().set("log.retention.ms", "-1").start(), Map.of(), Optional.empty());
+    private static final Side WEST = new Side();
+
+    @AfterEach
+    void deleteLinks() {
+        EAST.deleteLinks();
+        WEST.deleteLinks();
+    }
+
+    @AfterAll
+    static void stopClusters() {
+        WEST.close();
+        EAST.close();
+    }
+
+    @Test
+    void aReversedTopicKeepsTheRecordsThatItsStandbyNeverHad() {
+        EAST.create("late", "old");
+        json(WEST.tryLink("late", EAST, "", FROM_THE_END));
+        EAST.write("late", "a");
+        WEST.awaitRecords("late", "1:a");
+        WEST.act("late", "failover");
+        EAST.link("late", WEST);
+
+        assertThat(EAST.act("late", "truncate-and-restore")).contains("keeps older records");
+        followsTwoWrites("late", "0:old", "1:a", "2:b", "3:c");
+        EAST.awaitLink("late", "/warnings/history of late", "keeps older records");
+
+        EAST.act("late", "resume?accept_loss=true");
+        followsTwoWrites("late", "1:a", "2:b", "3:c", "4:b", "5:c");
+    }
+
+    @Test
+    void soDoesTheOldSourceOfASwap() {
+        EAST.create("swapped", "old");
+        json(EAST.tryLink("swapped", WEST, "", Map.of("topics.exclude", ".*")));
+        json(WEST.tryLink("swapped", EAST, "", FROM_THE_END));
+        EAST.write("swapped", "a");
+        WEST.awaitRecords("swapped", "1:a");
+
+        WEST.act("swapped", "reverse-and-start-mirror");
+        EAST.awaitStatus("swapped", "/state", "MIRRORING");
+
+        followsTwoWrites("swapped", "0:old", "1:a", "2:b", "3:c");
+    }
+
+    @Test
+    void aReversedTopicKeepsARetentionThatIsLongerThanItsStandbys() {
+        EAST.create("short", "a");
+        json(WEST.tryLink("short", EAST, "", Map.of("ottla.mirror.keep", "retention.ms")));
+        WEST.awaitRecords("short", "0:a");
+        WEST.act("short", "failover");
+        EAST.link("short", WEST);
+        assertThat(EAST.act("short", "truncate-and-restore")).contains("keeps its retention");
+
+        result(WEST.admin
+                .deleteRecords(Map.of(new TopicPartition("short", 0), RecordsToDelete.beforeOffset(1)))
+                .all());
+
+        followsTwoWrites("short", "0:a", "1:b", "2:c");
+        EAST.awaitRounds("short", WEST);
+        assertThat(setting(EAST, "short", "retention.ms")).isEqualTo("-1");
+    }
+
+    /** The second fetch would apply the source's log start at the latest. */
+    private static void followsTwoWrites(String topic, String... expected) {
+        for (String value : List.of("b", "c")) {
+            WEST.write(topic, value);
+            soon(() -> assertThat(EAST.latest(topic).offset())
+                    .isEqualTo(WEST.latest(topic).offset()));
+        }
+        EAST.awaitRecords(topic, expected);
+    }
+
+    @Test
+    void aGroupThatWasAheadAtTheOldSourceReadsAgain() {
+        EAST.create("work", "a", "b");
+        EAST.commit("work", 1);
+        WEST.link("work", EAST);
+        WEST.awaitCommitted("work", 1);
+        WEST.awaitRecords("work", "0:a", "1:b");
+        WEST.act("work", "failover");
+        EAST.commit("work", 2);
+        EAST.commit("only-here", "work", new OffsetAndMetadata(2));
+        EAST.link("work", WEST);
+
+        assertThat(EAST.act("work", "truncate-and-restore")).endsWith("results were cut: only-here");
+        assertThat(EAST.committed("work")).containsValue(1L);
+    }
+
+    @Test
+    void aDrillEndsWithADeletionAndAResume() {
+        EAST.create("drill", "a");
+        WEST.link("drill", EAST);
+        WEST.awaitRecords("drill", "0:a");
+        WEST.act("drill", "failover");
+        result(WEST.admin.deleteTopics(List.of("drill")).all());
+        WEST.awaitLink("drill", "/warnings/not mirrored", "drill left the link");
+
+        onAll(WEST, "drill", "resume");
+
+        WEST.awaitRecords("drill", "0:a");
+    }
+
+    @Test
+    void aTopicThatTheSourceHasMadeAnewIsNamed() {
+        EAST.create("anew", "a");
+        WEST.link("anew", EAST);
+        WEST.awaitRecords("anew", "0:a");
+        WEST.act("anew", "failover");
+        result(EAST.admin.deleteTopics(List.of("anew")).all());
+        soon(() -> EAST.create("anew"));
+
+        WEST.awaitLink("anew", "/problems/topic anew", "recreated");
+        assertThat(onAll(WEST, "anew", "truncate-and-restore").toString()).contains("no writable copy of this one");
+    }
+
+    @Test
+    void aFlowTakesAQueueAndTheRetentionOfTheBrokersAlong() {
+        EAST.create("jobs", "a", "b", "c");
+        result(EAST.admin
+                .alterShareGroupOffsets("workers", Map.of(new TopicPartition("jobs", 0), 2L))
+                .all());
+
+        try (RunningFlow flow = new RunningFlow(
+                "jobs", EAST, WEST, "sync.group.offsets.enabled=true", "sync.group.offsets.interval.seconds=1")) {
+            awaitValues(WEST, "jobs.jobs", "a", "b", "c");
+            long third = RunningFlow.records(WEST, "jobs.jobs", "read_committed")
+                    .get(2)
+                    .offset();
+
+            soon(() -> assertThat(
+                            GroupPositions.read(WEST.admin, "workers", true).numbers())
+                    .containsValue(third));
+            soon(() -> assertThat(setting(WEST, "jobs.jobs", "retention.ms")).isEqualTo("-1"));
+            flow.awaitCaughtUp();
+        }
+    }
+
+    private static JsonNode onAll(Side side, String link, String action) {
+        return json(side.send(
+                "POST", LINKS + "/" + link + "/mirrors:" + action, Map.of("mirror_topic_name_pattern", ".*")));
+    }
+}
