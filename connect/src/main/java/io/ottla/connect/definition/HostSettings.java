@@ -49,6 +49,12 @@ public record HostSettings(Map<String, String> values) {
     public boolean exactlyOnce() {
         return text("exactly.once.source.support", "disabled").equalsIgnoreCase("enabled");
     }
+    /** Whether a connector requires transactions that this worker does not use. */
+    public boolean lacksExactlyOnceFor(Map<String, String> connector) {
+        return !exactlyOnce()
+                && String.valueOf(connector.get("exactly.once.support")).strip().equalsIgnoreCase("required");
+    }
+
     /** The time between offset commits. */
     public long commitIntervalMs() {
         return Math.max(1, number("offset.flush.interval.ms", 60_000));

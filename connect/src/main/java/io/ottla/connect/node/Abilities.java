@@ -3,6 +3,7 @@ package io.ottla.connect.node;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.plugin.PluginInfo;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -12,11 +13,23 @@ import org.jspecify.annotations.Nullable;
 record Abilities(InstalledPlugins plugins, HostSettings worker) {
     private static final String REGISTRY = "schema.registry.url";
 
-    /** Whether the connector, its converters, transforms and predicates are installed, and its converters find a registry. */
+    /** Whether the connector, its converters, transforms and predicates are installed, its converters find a registry, and the worker has the transactions that it requires. */
     boolean canRun(Map<String, String> config) {
         return (hasReference(config.get("connector.class"), config.get("connector.plugin.version"))
                         || plugins.connector(config).isPresent())
+                && !worker.lacksExactlyOnceFor(config)
                 && Component.all(config, worker.values()).stream().allMatch(this::canRun);
+    }
+
+    /** Equal on nodes whose tasks write alike. */
+    int fingerprint() {
+        return List.of(worker.exactlyOnce(), simpleName("key.converter"), simpleName("value.converter"))
+                .toString()
+                .hashCode();
+    }
+
+    private String simpleName(String converter) {
+        return worker.text(converter, "").replaceAll(".*[.]|Converter$", "");
     }
 
     private boolean canRun(Component component) {

@@ -167,7 +167,13 @@ public final class ConnectNode implements AutoCloseable {
         }
         return active.internalTopics().hasKafkaWorkers()
                 ? Optional.of("Kafka Connect workers of group " + settings.group() + " are running")
-                : active.standbyObstacle();
+                : active.suspension();
+    }
+
+    /** Whether the nodes differ in exactly-once support or in their default converters. */
+    public boolean hasUnequalSettings() {
+        Coordinator active = coordinator;
+        return active != null && active.internalTopics().placement().hasUnequalSettings();
     }
 
     /** The worker processes. */

@@ -2,6 +2,7 @@ package io.ottla.connect.node;
 
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
+import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.Leases;
@@ -167,7 +168,7 @@ public final class Coordinator {
                 !placement.isEmpty() || !units().isEmpty() || !workers.reports().isEmpty();
         if (hasWork && standbyObstacle().isEmpty()) {
             long sentMs = Threads.nowMs();
-            internalTopics.writePlacement(List.of(placement.heartbeat(outlook, lacking)));
+            internalTopics.writePlacement(List.of(placement.heartbeat(outlook, lacking, abilities.fingerprint())));
             leaseEndMs = Leases.endMs(sentMs, settings.sessionTimeoutMs());
             internalTopics.writePlacement(
                     placement.round(units(), workers.reports().keySet()));
@@ -177,14 +178,18 @@ public final class Coordinator {
 
     /** It has its own thread, because it may read the plugin folders. */
     private void findLacking() {
-        lacking = internalTopics.configs().connectors().stream()
+        List<StoredConnector> connectors = internalTopics.configs().connectors();
+        if (!connectors.isEmpty()) {
+            abilities.plugins().noticeRemovals();
+        }
+        lacking = connectors.stream()
                 .filter(connector -> !abilities.canRun(connector.config()))
                 .map(StoredConnector::name)
                 .collect(Collectors.toSet());
     }
 
     /** Why the connectors that a link has copied do not run here. */
-    Optional<String> standbyObstacle() {
+    public Optional<String> standbyObstacle() {
         return standby.get().obstacle(internalTopics.placement());
     }
 
@@ -193,6 +198,10 @@ public final class Coordinator {
         internalTopics.catchUp();
         boolean waited = standbyObstacle().isPresent();
         if (waited) {
+            // The copied tasks of an edited connector would reach the systems that the edit is to keep them from.
+            internalTopics.write(() -> internalTopics.configs().connectors().stream()
+                    .flatMap(connector -> ConfigRecords.withoutOutdatedTasks(connector).stream())
+                    .toList());
             internalTopics.writePlacement(List.of(Placement.start()));
         }
         return waited;
@@ -240,7 +249,8 @@ public final class Coordinator {
         return suspension().isPresent();
     }
 
-    private Optional<String> suspension() {
+    /** Why this node runs nothing. */
+    Optional<String> suspension() {
         if (internalTopics.hasKafkaWorkers()) {
             return Optional.of("node " + NodeName.address(self) + " runs nothing while Kafka Connect workers of group "
                     + settings.group() + " are running");

@@ -50,6 +50,13 @@ public final class InstalledPlugins {
         return next;
     }
 
+    /** Forgets a plugin that has been removed. A look-up reads the folders only for one that is missing. */
+    void noticeRemovals() {
+        if (Threads.nowMs() - scannedMs >= RESCAN_MS) {
+            var unused = refreshed();
+        }
+    }
+
     /** A connector's type: source, sink, or unknown if its plugin is not installed. */
     public String type(Map<String, String> config) {
         return find(PluginIndex.CONNECTORS, String.valueOf(config.get("connector.class")), null)

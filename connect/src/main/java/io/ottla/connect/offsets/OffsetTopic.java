@@ -66,7 +66,13 @@ public final class OffsetTopic implements AutoCloseable {
                 "false",
                 "fetch.max.wait.ms",
                 "50"));
-        admin = new Lazy<>(loader, () -> clients.admin(adminSettings));
+        // A task's fail-over waits for these clients to give up a leader that hangs.
+        Map<String, String> asking = new HashMap<>(adminSettings);
+        for (Map<String, String> settings : List.of(reading, asking)) {
+            settings.putIfAbsent("request.timeout.ms", "3000");
+            settings.putIfAbsent("socket.connection.setup.timeout.ms", "1500");
+        }
+        admin = new Lazy<>(loader, () -> clients.admin(asking));
         producer = new Lazy<>(loader, () -> clients.producer(writing));
         consumer = new Lazy<>(loader, () -> clients.consumer(reading));
     }

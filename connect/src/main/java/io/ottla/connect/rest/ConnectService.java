@@ -120,6 +120,13 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
         }
         List<Trouble> troubles = new ArrayList<>();
         loaded.obstacle().ifPresent(reason -> troubles.add(new Trouble(Trouble.NOT_READY, "connect", reason)));
+        if (loaded.hasUnequalSettings()) {
+            troubles.add(
+                    new Trouble(
+                            Trouble.SETTINGS,
+                            "connect",
+                            "they differ in exactly.once.source.support, key.converter or value.converter, so a task that moves writes in another way"));
+        }
         loaded.judged().forEach((unit, stored) -> trouble(unit, stored.status()).ifPresent(troubles::add));
         return troubles;
     }

@@ -89,7 +89,9 @@ final class ConnectorData {
                         "Connectors must be in the STOPPED state before their offsets can be modified; stop "
                                 + connector.name() + " first");
             }
-            if (!request.internalTopics().statuses().hasTasks(connector.name())) {
+            // The statuses of a standby are those of another cluster's nodes.
+            if (!request.internalTopics().statuses().hasTasks(connector.name())
+                    || request.node().activate().standbyObstacle().isPresent()) {
                 request.node().activate().generations().fence(connector);
                 return connector;
             }

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.metrics.PluginMetrics;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
@@ -61,6 +62,10 @@ public final class SourceLoop {
     }
     /** Runs until the task is stopped or fails. */
     public void run() {
+        if (scope.worker().lacksExactlyOnceFor(scope.connector().config())) {
+            throw new ConnectException(
+                    "The connector has exactly.once.support=required, but this node lacks exactly.once.source.support=enabled");
+        }
         boolean transactional = scope.worker().exactlyOnce();
         FailedRecords failed = new FailedRecords(scope);
         RecordWriter writer = new RecordWriter(scope, producerSettings(transactional));

@@ -72,6 +72,14 @@ public final class ConfigRecords {
         return generation(connector.name(), configs);
     }
 
+    /** Ends the tasks that were generated from an earlier configuration. The connector generates new ones when it starts. */
+    public static List<Entry> withoutOutdatedTasks(StoredConnector connector) {
+        return connector.config().equals(connector.tasks().connectorConfig())
+                        || connector.tasks().configs().isEmpty()
+                ? List.of()
+                : generation(connector.name(), List.of());
+    }
+
     private static List<Entry> generation(String name, List<Map<String, String>> configs) {
         List<Entry> entries = new ArrayList<>();
         for (int task = 0; task < configs.size(); task++) {

@@ -22,6 +22,7 @@ public final class Placement {
     private static final String OWNER = "owner-";
     private static final String RESTART = "restart-";
     private static final String LACKS = "lacks";
+    private static final String SETTINGS = "settings";
     /** A node that has just started listens for this long before it places anything. */
     private static final int LISTENING_ROUNDS = 4;
 
@@ -36,6 +37,9 @@ public final class Placement {
 
     /** The same for the nodes that took part in the last round. */
     private Map<String, Set<String>> previousLacks = Map.of();
+
+    /** The fingerprints of the settings that decide how tasks write. */
+    private final Map<String, Integer> settings = new HashMap<>();
 
     private long lastUse = -1;
 
@@ -53,10 +57,20 @@ public final class Placement {
         return new Entry(NODE + self, ConnectJson.object());
     }
 
-    /** The same with this node's outlook, and the connectors that it cannot run. */
-    public Entry heartbeat(GenerationGate.Outlook outlook, Set<String> lacking) {
-        ObjectNode value = (ObjectNode) ConnectJson.tree(outlook);
+    /** The same with this node's outlook, the connectors that it cannot run, and the fingerprint of its settings. */
+    public Entry heartbeat(GenerationGate.Outlook outlook, Set<String> lacking, int fingerprint) {
+        ObjectNode value = ((ObjectNode) ConnectJson.tree(outlook)).put(SETTINGS, fingerprint);
         return new Entry(NODE + self, lacking.isEmpty() ? value : value.set(LACKS, ConnectJson.tree(lacking)));
+    }
+
+    /** Whether a task would write in another way after a move between two live nodes. */
+    public synchronized boolean hasUnequalSettings() {
+        return liveness.active().stream()
+                        .filter(settings::containsKey)
+                        .map(settings::get)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /** An operator's word that the connectors of a {@link Standby} may start. */
@@ -108,6 +122,7 @@ public final class Placement {
         lastUse = value == null || key.startsWith(RESTART) ? lastUse : offset;
         if (key.startsWith(NODE) && value == null) {
             lacks.remove(key.substring(NODE.length()));
+            settings.remove(key.substring(NODE.length()));
             liveness.left(key.substring(NODE.length()));
             outlooks.remove(key.substring(NODE.length()));
         } else if (key.startsWith(NODE) && value != null) {
@@ -202,6 +217,9 @@ public final class Placement {
         liveness.heard(node);
         outlooks.remove(node);
         lacks.put(node, names(heartbeat.path(LACKS)));
+        if (heartbeat.has(SETTINGS)) {
+            settings.put(node, heartbeat.path(SETTINGS).asInt());
+        }
         if (heartbeat.has("newest")) {
             outlooks.put(
                     node,

@@ -21,6 +21,8 @@ class AbilitiesTest {
         "connector.plugin.version=0.0.1,, false",
         "transforms=t transforms.t.type=com.example.Missing,, false",
         "transforms=t transforms.t.type=org.apache.kafka.connect.transforms.ValueToKey,, true",
+        "exactly.once.support=required,, false",
+        "exactly.once.support=required, exactly.once.source.support=enabled, true",
         AVRO + ",, false",
         "," + AVRO + ", false",
         AVRO + "," + URL + ", true",

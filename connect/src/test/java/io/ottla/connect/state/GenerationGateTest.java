@@ -45,7 +45,7 @@ class GenerationGateTest {
     }
 
     private void hear(GenerationGate.Outlook outlook) {
-        self.apply(0, other.heartbeat(outlook, Set.of()));
+        self.apply(0, other.heartbeat(outlook, Set.of(), 0));
     }
 
     private boolean admits(long generation, Set<Unit> running, long nowMs) {

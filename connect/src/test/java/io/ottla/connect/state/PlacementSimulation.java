@@ -37,7 +37,7 @@ class PlacementSimulation {
 
         void step() {
             log.addAll(unsent);
-            log.add(view.heartbeat(new GenerationGate.Outlook(0, Set.of()), lacking));
+            log.add(view.heartbeat(new GenerationGate.Outlook(0, Set.of()), lacking, 0));
             read();
             unsent = view.round(units, running);
             running =

@@ -117,6 +117,12 @@ public final class TroubleProblems {
             case Trouble.SECURITY ->
                 new Problem(Diagnosis.WARNING, "The security of node " + node + " needs attention", "")
                         .at("nodes", node);
+            case Trouble.SETTINGS ->
+                new Problem(
+                                Diagnosis.WARNING,
+                                "The nodes of the part " + name + " have unequal settings",
+                                "Give all of them the same values.")
+                        .at("nodes", node);
             case Trouble.NOT_READY ->
                 new Problem(
                                 Diagnosis.WARNING,

@@ -44,6 +44,9 @@ class StandbyIT {
         ScriptedConnector source = new ScriptedConnector(EAST.bootstrap(), dir, "lines", false).withTopic();
         source.feed(3);
         east.create("lines", source.config());
+        ScriptedConnector spare = new ScriptedConnector(EAST.bootstrap(), dir, "spare", false).withTopic();
+        east.create("spare", spare.config());
+        east.awaitHealthy("spare");
         await().until(
                         () -> east.get("/connectors/lines/offsets").body().findValuesAsText("next"),
                         List.of("3", "3")::equals);
@@ -61,9 +64,15 @@ class StandbyIT {
         west.awaitTask("lines", "state", "UNASSIGNED");
         assertThat(source.lines("started")).hasSize(1);
 
+        onWest("connect", "stop", "spare");
+        onWest("connect", "offsets", "spare", "--reset");
         east.stop("lines");
+        onWest("connect", "edit", "lines", "--set", "note=edited");
         assertThat(onWest("connect", "start")).contains("starting the connectors");
         west.awaitHealthy("lines");
+        assertThat(source.lines("started"))
+                .as("no task starts with the settings from before the edit")
+                .hasSize(2);
         WEST.process().restartWith(WEST.process().settings());
         source.feed(1);
 

@@ -39,14 +39,14 @@ public final class ExistingTopic {
     /** The end offset of each partition. */
     public static CompletableFuture<Map<TopicPartition, Long>> endOffsets(
             Admin admin, Collection<TopicPartition> partitions, IsolationLevel isolation) {
+        return endOffsets(admin, partitions, new ListOffsetsOptions(isolation));
+    }
+
+    static CompletableFuture<Map<TopicPartition, Long>> endOffsets(
+            Admin admin, Collection<TopicPartition> partitions, ListOffsetsOptions options) {
         Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
         partitions.forEach(partition -> latest.put(partition, OffsetSpec.latest()));
-        return retry(
-                        () -> admin.listOffsets(latest, new ListOffsetsOptions(isolation))
-                                .all()
-                                .toCompletionStage(),
-                        found -> true,
-                        RETRY_TIME)
+        return retry(() -> admin.listOffsets(latest, options).all().toCompletionStage(), found -> true, RETRY_TIME)
                 .thenApply(found -> {
                     Map<TopicPartition, Long> ends = new HashMap<>();
                     found.forEach((partition, end) -> ends.put(partition, end.offset()));

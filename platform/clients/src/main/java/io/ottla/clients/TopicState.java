@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class TopicState implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TopicState.class);
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final int SHORT_ATTEMPTS = 2;
+    private static final int SHORT_ATTEMPT_MS = 1_500;
 
     private final Consumer<byte[], byte[]> consumer;
     private final List<TopicPartition> partitions;
@@ -120,6 +123,16 @@ public final class TopicState implements AutoCloseable {
 
     /** For any thread. A consumer of committed records cannot ask for these. */
     Map<TopicPartition, Long> highWatermarks(Admin admin) {
+        // An admin client asks the leader that it knows until the call fails, also if that broker hangs and has been
+        // replaced.
+        for (int attempt = 0; attempt < SHORT_ATTEMPTS; attempt++) {
+            try {
+                return KafkaResults.result(ExistingTopic.endOffsets(
+                        admin, partitions, new ListOffsetsOptions().timeoutMs(SHORT_ATTEMPT_MS)));
+            } catch (TimeoutException unanswered) {
+                log.debug("asking again for the ends of {}", partitions, unanswered);
+            }
+        }
         return KafkaResults.result(ExistingTopic.endOffsets(admin, partitions, IsolationLevel.READ_UNCOMMITTED));
     }
 

@@ -26,6 +26,8 @@ public record Trouble(
     public static final String TRANSACTION = "transaction";
     /** A certificate or a security setting needs attention. */
     public static final String SECURITY = "security";
+    /** The nodes of a part have settings that must be equal and are not. */
+    public static final String SETTINGS = "settings";
     /** A part of the node does not serve. */
     public static final String NOT_READY = "not_ready";
     /** A source of troubles gave no answer. */
