@@ -16,6 +16,14 @@ const PAYMENT = {
     { name: 'note', type: ['null', 'string'], default: null },
   ],
 };
+const REFUND = {
+  schema: JSON.stringify({ type: 'record', name: 'Refund', fields: [{ name: 'of', type: 'Payment' }] }),
+  references: [{ name: 'Payment', subject: 'payments-value', version: 1 }],
+  metadata: { properties: { owner: 'billing' }, tags: { 'Refund.of': ['PII'] } },
+  ruleSet: {
+    domainRules: [{ name: 'reason', kind: 'CONDITION', mode: 'WRITE', type: 'CEL', expr: 'size(message.reason) > 0' }],
+  },
+};
 
 const post = (path, body, type = 'application/json') =>
   callNode(path, { method: 'POST', headers: { 'Content-Type': type }, body: JSON.stringify(body) });
@@ -75,6 +83,16 @@ const findAndDownload = (tab) =>
     await tab.sees(`${Math.min(50, Math.ceil(RECORDS / 10_000) - 1)} shown of`, { timeout: 600_000 });
     assert.equal((await download(tab, 'csv', String)).length, Math.ceil(RECORDS / 10_000));
 
+    await search(tab, { Fields: 'id = 3 or id = 4', 'End before': '2001-01-01T00:00' });
+    await tab.sees('No record matches.');
+    await search(tab, { Fields: 'id = 3 or id = 4 or city > 5', 'End before': '' });
+    await tab.sees(/2 shown of .* cannot be compared.* This is the beginning/, { timeout: 600_000 });
+    await capture(tab, 'doubts');
+    assert.equal((await download(tab, 'jsonl', String)).length, 2);
+    await tab.sees('The file may be incomplete');
+    await capture(tab, 'incomplete');
+    await tab.press('Close');
+
     await search(tab, {});
     await rows(tab).nth(49).waitFor();
     const lines = await download(tab, 'jsonl', (line) => {
@@ -89,6 +107,13 @@ const findAndDownload = (tab) =>
 const repairDeadLetters = (tab) =>
   withTopics(['payments', 'payments-dlt'], async () => {
     await post('/subjects/payments-value/versions', { schema: JSON.stringify(PAYMENT) });
+    await post('/subjects/refunds-value/versions', REFUND);
+    await tab.visit('schemas', { name: 'refunds-value' });
+    await tab.page.getByRole('table', { name: 'References' }).getByText('payments-value').waitFor();
+    await tab.page.getByRole('table', { name: 'Metadata' }).getByText('billing').waitFor();
+    await tab.page.getByRole('table', { name: 'Rules' }).getByText('size(message.reason) > 0').waitFor();
+    await capture(tab, 'schema-details');
+
     await tab.visit('topics', { name: 'payments' });
     await tab.ask('Produce');
     assert.match(await tab.page.getByLabel('Value', { exact: true }).inputValue(), /"amount": 0\.00/);
@@ -113,9 +138,17 @@ const repairDeadLetters = (tab) =>
     await tab.sees('Written to partition');
 
     await tab.visit('topics', { name: 'payments-dlt' });
-    await tab.sees('"amount":21.84');
+    await rows(tab).first().getByText('21.84').click();
+    await tab.ask('Produce again');
+    await tab.choose('Headers of the record', 'typed');
+    await tab.choose('Header kafka_dlt-original-topic', 'removed');
+    await tab.choose('Header kafka_dlt-exception-message', 'text');
+    await capture(tab, 'headers');
+    await tab.press('Produce');
+    await tab.sees('at offset 1');
+    await tab.visit('topics', { name: 'payments-dlt' });
     await tab.ask('Send back');
-    await tab.submit('Dry run', { text: 'Back to' });
+    await tab.submit('Dry run', { text: 'No header names the origin of 1 other record' });
     await capture(tab, 'send-back');
     await tab.submit('Send back');
     await tab.visit('topics', { name: 'payments', key: '20000000' });
