@@ -62,8 +62,8 @@ class BacklogTest {
         plan(5, 1_000);
         backlog.starts(PARTITION, 5, 1_000);
         backlog.waits(TASK, "waits for east");
-        assertThat(backlog.lag(11_000)).hasValue(0);
-        assertThat(backlog.lag(11_001)).isEmpty();
+        assertThat(backlog.lag(6_000)).hasValue(0);
+        assertThat(backlog.lag(6_001)).isEmpty();
         assertThat(backlog.stall(Map.of(), 61_000)).contains(new Stall(1_000, "task-0 waits for east"));
     }
 
