@@ -6,6 +6,7 @@ import static io.ottla.integration.mirror.RunningFlow.setting;
 import static io.ottla.integration.mirror.Side.LINKS;
 import static io.ottla.integration.mirror.Side.json;
 import static io.ottla.integration.mirror.Side.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +30,8 @@ import org.junit.jupiter.api.Test;
 @Tag("part:mirror")
 class WayBackTest {
     private static final Map<String, String> FROM_THE_END = Map.of("mirror.start.offset.spec", "latest");
+    private static final String IDENTITY =
+            "replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy";
     private static final Side EAST =
             new Side(SmallClusters.builder().set("log.retention.ms", "-1").start(), Map.of(), Optional.empty());
     private static final Side WEST = new Side();
@@ -55,9 +60,6 @@ class WayBackTest {
         assertThat(EAST.act("late", "truncate-and-restore")).contains("keeps older records");
         followsTwoWrites("late", "0:old", "1:a", "2:b", "3:c");
         EAST.awaitLink("late", "/warnings/history of late", "keeps older records");
-
-        EAST.act("late", "resume?accept_loss=true");
-        followsTwoWrites("late", "1:a", "2:b", "3:c", "4:b", "5:c");
     }
 
     @Test
@@ -90,6 +92,87 @@ class WayBackTest {
         followsTwoWrites("short", "0:a", "1:b", "2:c");
         EAST.awaitRounds("short", WEST);
         assertThat(setting(EAST, "short", "retention.ms")).isEqualTo("-1");
+    }
+
+    @Test
+    void aReversedTopicTakesItsSourcesRetentionOnceThatIsLonger() {
+        EAST.create("raised", "a");
+        EAST.configure("raised", "retention.ms", "7200000");
+        WEST.link("raised", EAST);
+        WEST.awaitRecords("raised", "0:a");
+        WEST.act("raised", "failover");
+        WEST.configure("raised", "retention.ms", "3600000");
+        EAST.link("raised", WEST);
+        assertThat(EAST.act("raised", "truncate-and-restore")).contains("keeps its retention");
+
+        WEST.configure("raised", "retention.ms", "-1");
+
+        soon(() -> assertThat(setting(EAST, "raised", "retention.ms")).isEqualTo("-1"));
+    }
+
+    @Test
+    void aCompactedTopicThatIsCopiedAgainSavesItsHistory() {
+        EAST.create("windows", "old", "shared");
+        json(WEST.tryLink("windows", EAST, "", Map.of("ottla.mirror.keep", "retention.ms")));
+        WEST.awaitRecords("windows", "0:old", "1:shared");
+        WEST.awaitLink("windows", "/warnings/retention", "windows is shorter here");
+        WEST.act("windows", "failover");
+        result(WEST.admin
+                .deleteRecords(Map.of(new TopicPartition("windows", 0), RecordsToDelete.beforeOffset(1)))
+                .all());
+        EAST.write("windows", "stranded");
+        EAST.configure("windows", "cleanup.policy", "compact,delete");
+        EAST.link("windows", WEST);
+
+        assertThat(EAST.act("windows", "truncate-and-restore?confirm=true")).contains("saved 2 records");
+
+        EAST.awaitRecords("windows.cut", "0:old", "1:stranded");
+    }
+
+    @Test
+    void aFlowCopiesNoMirrorBackToItsSource() {
+        EAST.create("circle", "a");
+        WEST.link("circle", EAST);
+        WEST.awaitRecords("circle", "0:a");
+
+        try (RunningFlow flow = new RunningFlow("circle", WEST, EAST, IDENTITY)) {
+            flow.awaitProblem("circle of circle", "a link mirrors it");
+        }
+        EAST.awaitRecords("circle", "0:a");
+    }
+
+    @Test
+    void theSyncsOfADeletedCopyMoveNoGroup() {
+        EAST.create("twice", "a", "b", "c", "d");
+        try (RunningFlow flow = new RunningFlow(
+                        "twice",
+                        EAST,
+                        WEST,
+                        "sync.group.offsets.enabled=true",
+                        "sync.group.offsets.interval.seconds=1");
+                var producer = EAST.clients.producer("test", Map.of())) {
+            soon(() -> assertThat(syncsOf("twice")).hasSize(1));
+            ConsumerRecord<byte[], byte[]> stale = syncsOf("twice").get(0);
+            result(EAST.admin
+                    .deleteRecords(Map.of(new TopicPartition("twice", 0), RecordsToDelete.beforeOffset(2)))
+                    .all());
+            result(WEST.admin.deleteTopics(List.of("twice.twice")).all());
+            awaitValues(WEST, "twice.twice", "c", "d");
+            soon(() -> assertThat(syncsOf("twice")).hasSize(2));
+
+            // So the topic looks until the new copy's first sync has arrived.
+            result(producer.send(new ProducerRecord<>(stale.topic(), 0, stale.key(), stale.value(), stale.headers())));
+            EAST.commit("twice", 2);
+
+            soon(() ->
+                    assertThat(WEST.committed("twice")).as("%s", flow.status()).containsValue(0L));
+        }
+    }
+
+    private static List<ConsumerRecord<byte[], byte[]>> syncsOf(String topic) {
+        return RunningFlow.records(EAST, "mm2-offset-syncs.there.internal", "read_committed").stream()
+                .filter(sync -> new String(sync.key(), UTF_8).contains(topic))
+                .toList();
     }
 
     /** The second fetch would apply the source's log start at the latest. */

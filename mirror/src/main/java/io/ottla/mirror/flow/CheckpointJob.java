@@ -7,16 +7,19 @@ import io.ottla.admin.group.GroupPositions;
 import io.ottla.clients.TopicState;
 import io.ottla.mirror.flow.offsets.MirrorRecords;
 import io.ottla.mirror.flow.offsets.OffsetHistory;
+import io.ottla.mirror.flow.progress.PartitionProgress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
@@ -32,6 +35,7 @@ final class CheckpointJob extends FlowJob {
     private static final int SYNCS_PER_PARTITION = 1024;
 
     private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
+    private final Map<TopicPartition, String> copyIds = new HashMap<>();
     private final Map<Key, Checkpoint> written = new HashMap<>();
     private final EpochEnds epochEnds = new EpochEnds(source);
     private Set<String> shares = Set.of();
@@ -78,9 +82,12 @@ final class CheckpointJob extends FlowJob {
         Map<String, String> sourceIds = new HashMap<>();
         source.topics(flow.rules()::copies).forEach((name, original) -> sourceIds.put(name, Cluster.topicId(original)));
         epochEnds.newRound(sourceIds);
-        histories
-                .keySet()
-                .removeIf(partition -> !copies.containsKey(flow.rules().remote(partition.topic())));
+        // The syncs of an earlier copy of the same name would let groups skip records.
+        histories.keySet().removeIf(partition -> {
+            TopicDescription copy = copies.get(flow.rules().remote(partition.topic()));
+            return copy == null || PartitionProgress.differ(copyIds.getOrDefault(partition, ""), Cluster.topicId(copy));
+        });
+        copyIds.keySet().retainAll(histories.keySet());
         Set<TopicPartition> online = new HashSet<>();
         copies.forEach((name, copy) -> copy.partitions().stream()
                 .filter(info -> Cluster.hasLeader(copy, info.partition()))
@@ -118,6 +125,10 @@ final class CheckpointJob extends FlowJob {
 
     private void addSync(ConsumerRecord<byte[], byte[]> record) {
         var sync = MirrorRecords.readSync(record);
+        String copyId = MirrorRecords.copyId(record);
+        if (PartitionProgress.differ(Objects.requireNonNullElse(copyIds.put(sync.getKey(), copyId), ""), copyId)) {
+            histories.remove(sync.getKey());
+        }
         histories
                 .computeIfAbsent(sync.getKey(), unused -> new OffsetHistory(SYNCS_PER_PARTITION))
                 .add(sync.getValue());

@@ -30,6 +30,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private final Takeover takeover;
     private final StoppedPartitions stopped;
     private final TaskWatch watch;
+    private final Circles circles;
     private final AtomicBoolean syncTopicExists = new AtomicBoolean();
     private @Nullable ProgressLog log;
     private String progressTopicId = "";
@@ -47,6 +48,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         this.name = name;
         this.system = system;
         watch = new TaskWatch(flow, name, source, target);
+        circles = new Circles(flow, source, target);
         takeover = new Takeover(settings, target);
         stopped = new StoppedPartitions(flow.problems());
     }
@@ -111,6 +113,8 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         ensureSyncTopic();
         waitsFor(settings.target);
         Map<TopicPartition, TopicIds> wanted = partitions(owned);
+        Set<String> circling = circles.among(originals, hasElapsed("circles", Duration.ofSeconds(30)));
+        wanted.keySet().removeIf(partition -> circling.contains(partition.topic()));
         ProgressLog progress = followProgress();
         boolean restart = !owned.slots().isEmpty()
                 && (stream == null || !wanted.equals(copying) || watch.hasLostRecords(dueEnds));

@@ -273,7 +273,7 @@ final class TargetWriter {
         });
         reportSkipped(skipped);
         if (plan.syncTopicExists().get()) {
-            syncs.write(runs);
+            syncs.write(runs, partition -> plan.ids(partition).copy());
         }
     }
 

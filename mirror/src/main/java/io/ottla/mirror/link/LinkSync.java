@@ -13,6 +13,7 @@ import io.ottla.mirror.link.groups.OffsetWarnings;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +31,9 @@ import org.apache.kafka.common.TopicPartition;
 public final class LinkSync {
     public static final String TOPIC = "topic ";
     public static final String PROMOTE = "promote ";
+
+    /** The subject of the warning about mirrors with a shorter retention. */
+    public static final String SHORTER = "retention";
 
     private static final String MEMORY = "copied offsets";
 
@@ -89,6 +93,10 @@ public final class LinkSync {
         // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
         selected.removeAll(Notes.PROMOTE.read(link).keySet());
         if (link.findsTopics()) {
+            if (!Collections.disjoint(selected, target.topicNames())) {
+                // This cluster has the originals of these, so they are no problem.
+                selected.removeAll(topics.copiedFromHere(source.mirroredFrom(target.clusterId())));
+            }
             topics.create(topics.plan(selected));
             topics.noteBegun();
         }
@@ -115,12 +123,18 @@ public final class LinkSync {
                 "history",
                 problems,
                 () -> History.review(link, source, target, active)
-                        .forEach((topic, effect) -> warnings.put("history of " + topic, effect)));
+                        .forEach((topic, history) -> warnings.put("history of " + topic, history.effect())));
+        if (!topics.shorter().isEmpty()) {
+            warnings.put(
+                    SHORTER,
+                    "the retention of " + GroupSync.named(topics.shorter())
+                            + " is shorter here than at the source, so older records are missing here");
+        }
         if (!unmirrored.isEmpty()) {
             warnings.put(
                     "not mirrored",
                     GroupSync.named(unmirrored)
-                            + " left the link: to mirror one again, reverse it, or delete it here and run 'resume --all'");
+                            + " left the link; 'reverse' mirrors a topic again, and 'resume --all' a deleted one");
         }
         topics.untiered().forEach((topic, reason) -> warnings.put(TOPIC + topic, reason));
         topics.skipped().ifPresent(text -> warnings.put("topics", text));

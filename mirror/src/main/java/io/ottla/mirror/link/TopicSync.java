@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
@@ -38,6 +39,7 @@ public final class TopicSync {
 
     private final Map<String, String> untiered = new TreeMap<>();
 
+    private final Set<String> shorter = new TreeSet<>();
     private Optional<String> skipped = Optional.empty();
 
     public TopicSync(Link link, LinkAdmin source, LinkAdmin target) {
@@ -55,6 +57,11 @@ public final class TopicSync {
     /** By topic, why its settings for tiered storage are not copied. That holds nothing up. */
     Map<String, String> untiered() {
         return untiered;
+    }
+
+    /** The mirrors whose own retention keeps less than their source's. */
+    Set<String> shorter() {
+        return shorter;
     }
 
     /** The warning about topics that {@link #selected} has left out although they match. */
@@ -178,14 +185,35 @@ public final class TopicSync {
     void checkFormer(List<MirrorTopic> former) {
         Map<String, TopicDescription> originals =
                 source.topics(MirrorTopic.namesOf(former)).values();
-        for (MirrorTopic mirror : former) {
-            TopicDescription original = originals.get(mirror.name());
-            if (original != null && !mirror.isCopyOf(original)) {
-                problems.put(
-                        mirror.name(),
-                        "the source topic was recreated: delete it here and run 'resume --all', or exclude it");
+        Set<String> recreated = new TreeSet<>();
+        former.stream()
+                .filter(mirror ->
+                        originals.containsKey(mirror.name()) && !mirror.isCopyOf(originals.get(mirror.name())))
+                .forEach(mirror -> recreated.add(mirror.name()));
+        recreated.removeAll(copiedFromHere(recreated));
+        recreated.forEach(
+                topic -> problems.put(
+                        topic,
+                        "the source topic was recreated. If the clients use this cluster's, exclude it. If they use the source's, deleting it here with its records lets 'resume --all' mirror that"));
+    }
+
+    /** Those of these topics that the source has copied from this cluster. This cluster has the originals. */
+    Set<String> copiedFromHere(Collection<String> topics) {
+        Map<String, TopicDescription> own = target.topics(topics).values();
+        Set<String> copied = new TreeSet<>();
+        try {
+            source.mirrors(own.keySet()).forEach((topic, copy) -> {
+                if (copy.values().containsKey(MirrorTopic.SOURCE_TOPIC_ID)
+                        && copy.isCopyOf(requireNonNull(own.get(topic)))) {
+                    copied.add(topic);
+                }
+            });
+        } catch (KafkaException e) {
+            if (!LinkAdmin.isUnsupported(e)) {
+                throw e;
             }
         }
+        return copied;
     }
 
     /** Reports the paused mirrors whose sources have grown. */
@@ -210,7 +238,11 @@ public final class TopicSync {
         succeeded(target.describe("", originals.keySet())).forEach((topic, copy) -> {
             Config original = requireNonNull(originals.get(topic));
             List<String> kept = new ArrayList<>(settings.kept());
-            kept.addAll(History.keepsSettings(histories, topic) ? History.RETENTION : List.of());
+            kept.addAll(histories.containsKey(topic) ? TopicSettings.longerRetention(copy, original) : List.of());
+            if (TopicSettings.expires(copy)
+                    && TopicSettings.longerRetention(original, copy).stream().anyMatch(kept::contains)) {
+                shorter.add(topic);
+            }
             changes.put(topic, TopicSettings.changes(original, copy, kept));
             tiering.put(topic, TopicSettings.tiering(original, copy, settings.kept()));
         });

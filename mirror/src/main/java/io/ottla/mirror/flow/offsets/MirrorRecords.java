@@ -11,17 +11,18 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.connect.mirror.Checkpoint;
 
-/** MirrorMaker's binary records. The length of a run is a header, which MirrorMaker ignores. */
+/** MirrorMaker's binary records. The length of a run and the topic id of its copy are headers, which MirrorMaker ignores. */
 public final class MirrorRecords {
     private static final String LENGTH = "ottla.run.length";
+    private static final String COPY_ID = "ottla.copy.id";
     private static final short VERSION = 0;
 
     private MirrorRecords() {}
 
-    static ProducerRecord<byte[], byte[]> sync(String topic, TopicPartition source, OffsetSync sync) {
+    static ProducerRecord<byte[], byte[]> sync(String topic, TopicPartition source, OffsetSync sync, String copyId) {
         var record = new ProducerRecord<>(
                 topic, 0, bytes(source.topic(), source.partition()), bytes(sync.upstream(), sync.downstream()));
-        record.headers().add(LENGTH, bytes(sync.length()));
+        record.headers().add(LENGTH, bytes(sync.length())).add(COPY_ID, copyId.getBytes(UTF_8));
         return record;
     }
 
@@ -35,6 +36,12 @@ public final class MirrorRecords {
         return Map.entry(
                 new TopicPartition(new String(topic, UTF_8), key.getInt()),
                 new OffsetSync(value.getLong(), value.getLong(), length));
+    }
+
+    /** The topic id of the copy whose offsets a sync has; empty text if it is unknown. */
+    public static String copyId(ConsumerRecord<byte[], byte[]> sync) {
+        Header header = sync.headers().lastHeader(COPY_ID);
+        return header == null || header.value() == null ? "" : new String(header.value(), UTF_8);
     }
 
     public static ProducerRecord<byte[], byte[]> checkpoint(String topic, Checkpoint checkpoint) {

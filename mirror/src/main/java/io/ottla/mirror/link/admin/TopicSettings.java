@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -71,6 +72,23 @@ public final class TopicSettings {
         return tiering.stream()
                 .filter(one -> one.configEntry().name().equals(TIERED))
                 .toList();
+    }
+
+    /** Whether retention deletes the topic's records. */
+    public static boolean expires(Config topic) {
+        return has(topic, "cleanup.policy", "delete");
+    }
+
+    /** The retention settings that keep more in the first topic than in the second. */
+    public static List<String> longerRetention(Config topic, Config other) {
+        return Stream.of("retention.ms", "retention.bytes")
+                .filter(name -> limit(topic, name) > limit(other, name))
+                .toList();
+    }
+
+    private static long limit(Config topic, String name) {
+        String value = LinkAdmin.visible(topic).getOrDefault(name, "-1");
+        return value.matches("\\d{1,18}") ? Long.parseLong(value) : Long.MAX_VALUE;
     }
 
     public static boolean isTiered(Config topic) {

@@ -24,9 +24,19 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** The records that a reverse takes from an old source: those that its mirror never got, or has aborted. */
+/**
+ * The records that a reverse takes from an old source: those that its mirror never got, or has aborted.
+ *
+ * @param starts the starts of its logs
+ * @param sourceStarts those of the new source if the topic has a history that it lacks, else empty
+ */
 record CutRecords(
-        String topic, Map<TopicPartition, CommonEnd> cuts, Map<TopicPartition, Long> ends, boolean compacted) {
+        String topic,
+        Map<TopicPartition, CommonEnd> cuts,
+        Map<TopicPartition, Long> starts,
+        Map<TopicPartition, Long> ends,
+        Map<TopicPartition, Long> sourceStarts,
+        boolean compacted) {
     static final String CLIENT_ID = "ottla-link-reverse";
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration STALL = Duration.ofSeconds(30);
@@ -34,11 +44,17 @@ record CutRecords(
     private static final Map<String, String> KEPT_FOREVER =
             Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1");
 
-    static CutRecords of(String topic, Map<TopicPartition, CommonEnd> cuts, LinkAdmin cluster) {
+    static CutRecords of(
+            String topic,
+            Map<TopicPartition, CommonEnd> cuts,
+            LinkAdmin cluster,
+            Map<TopicPartition, Long> sourceStarts) {
         return new CutRecords(
                 topic,
                 cuts,
+                cluster.starts(cuts.keySet()).all(),
                 cluster.ends(cuts.keySet(), IsolationLevel.READ_UNCOMMITTED).all(),
+                sourceStarts,
                 LinkAdmin.visible(cluster.read(topic))
                         .getOrDefault("cleanup.policy", "")
                         .contains("compact"));
@@ -64,7 +80,21 @@ record CutRecords(
 
     /** Includes transaction markers and aborted records. */
     long offsets() {
-        return cuts.keySet().stream().mapToLong(this::length).sum();
+        return cuts.keySet().stream()
+                .mapToLong(partition -> length(partition) + historyEnd(partition) - starts.getOrDefault(partition, 0L))
+                .sum();
+    }
+
+    /** A partition that is copied again also loses its records before this offset, because the new source lacks them. */
+    private long historyEnd(TopicPartition partition) {
+        long start = starts.getOrDefault(partition, 0L);
+        return compacted && length(partition) > 0
+                ? Math.max(
+                        start,
+                        Math.min(
+                                sourceStarts.getOrDefault(partition, 0L),
+                                requireNonNull(cuts.get(partition)).stable()))
+                : start;
     }
 
     private long length(TopicPartition partition) {
@@ -93,7 +123,13 @@ record CutRecords(
                         CLIENT_ID, Map.of("max.request.size", MAX_RECORD_BYTES, "buffer.memory", MAX_RECORD_BYTES))) {
             long saved = 0;
             for (TopicPartition partition : cuts.keySet()) {
-                saved += length(partition) == 0 ? 0 : copy(partition, consumer, producer);
+                saved += copy(partition, starts.getOrDefault(partition, 0L), historyEnd(partition), consumer, producer);
+                saved += copy(
+                        partition,
+                        requireNonNull(cuts.get(partition)).stable(),
+                        ends.getOrDefault(partition, 0L),
+                        consumer,
+                        producer);
             }
             return saved;
         }
@@ -121,15 +157,22 @@ record CutRecords(
         }
     }
 
-    private long copy(TopicPartition partition, Consumer<byte[], byte[]> consumer, Producer<byte[], byte[]> producer) {
-        long position = requireNonNull(cuts.get(partition)).stable();
+    private long copy(
+            TopicPartition partition,
+            long from,
+            long until,
+            Consumer<byte[], byte[]> consumer,
+            Producer<byte[], byte[]> producer) {
+        long position = from;
         consumer.assign(List.of(partition));
         consumer.seek(partition, position);
         long saved = 0;
         long movedAt = System.nanoTime();
-        while (position < ends.getOrDefault(partition, 0L)) {
+        while (position < until) {
             List<Future<RecordMetadata>> sends = new ArrayList<>();
-            consumer.poll(POLL).forEach(record -> sends.add(producer.send(archived(record))));
+            consumer.poll(POLL).records(partition).stream()
+                    .filter(record -> record.offset() < until)
+                    .forEach(record -> sends.add(producer.send(archived(record))));
             producer.flush();
             sends.forEach(sent -> result(sent));
             saved += sends.size();

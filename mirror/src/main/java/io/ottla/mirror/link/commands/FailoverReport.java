@@ -138,6 +138,7 @@ final class FailoverReport {
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.SUBJECT, ""),
                                 problems.getOrDefault(OffsetWarnings.EARLY, ""),
+                                problems.getOrDefault(LinkSync.SHORTER, ""),
                                 withCopiedOffsets.contains(topic.name())
                                         ? "its group offsets were copied although they are ahead of other mirrors, which may lack the groups' results"
                                         : aboutOffsets)

@@ -78,12 +78,6 @@ final class MirrorCommands {
         if (acceptLoss) {
             refuseWithoutSource();
             act(MirrorAction.ACCEPT);
-            // With --all, or where partitions stand still, an operator means those and not a topic's history.
-            forget(
-                    Notes.HISTORY,
-                    topic -> !all
-                            && mirrors.containsKey(topic)
-                            && mirrors.get(topic).partitions().stream().allMatch(mirrors.get(topic)::isCopying));
         }
         return finish("resumed");
     }

@@ -127,9 +127,15 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
 
     private TopicResult reverse(LinkAdmin source, TopicDescription original, Map<TopicPartition, CommonEnd> cuts) {
         String name = original.name();
-        CutRecords tail = CutRecords.of(name, cuts, links.target());
         Optional<History> history = History.of(links.target(), source, cuts.keySet());
-        String outlook = history.map(found -> "; " + found.effect()).orElse("") + gapRemark(source, cuts);
+        Map<TopicPartition, Long> sourceStarts = source.starts(cuts.keySet()).all();
+        Map<TopicPartition, Long> lackedBefore = history.isPresent() ? sourceStarts : Map.of();
+        CutRecords tail = CutRecords.of(name, cuts, links.target(), lackedBefore);
+        boolean copiedAgain = tail.compacted() && tail.offsets() > 0;
+        String outlook = history.filter(found -> !copiedAgain)
+                        .map(found -> "; " + found.effect())
+                        .orElse("")
+                + gapRemark(sourceStarts, cuts);
         if (links.dryRun() || (tail.offsets() > 0 && !confirmed)) {
             return preview(tail, outlook);
         }
@@ -139,7 +145,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                 throw new KafkaException(
                         "it lacks replicas, or has an open transaction that 'ottla transaction list' shows");
             }
-            tail = CutRecords.of(name, cuts, links.target());
+            tail = CutRecords.of(name, cuts, links.target(), lackedBefore);
             if (tail.offsets() > 0 && !confirmed) {
                 return preview(tail, " (the topic is read-only now)");
             }
@@ -173,8 +179,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
         }
     }
 
-    private static String gapRemark(LinkAdmin source, Map<TopicPartition, CommonEnd> cuts) {
-        Map<TopicPartition, Long> starts = source.starts(cuts.keySet()).all();
+    private static String gapRemark(Map<TopicPartition, Long> starts, Map<TopicPartition, CommonEnd> cuts) {
         return cuts.entrySet().stream()
                         .anyMatch(cut -> starts.getOrDefault(cut.getKey(), 0L)
                                 > cut.getValue().offset())

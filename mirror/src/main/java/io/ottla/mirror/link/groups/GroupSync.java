@@ -119,12 +119,7 @@ public final class GroupSync {
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
-        boolean beganLate = settings.startsAtEnd() || settings.start().isPresent();
-        warnings.raised(
-                beganLate
-                        ? GroupOffsets.raise(
-                                wanted, target.starts(ends.values().keySet()).values())
-                        : Set.of());
+        warnings.raised(GroupOffsets.raise(wanted, laterStarts(source, wanted)));
         var current = kinds.committed(target, wanted.keySet());
         // There is no answer about share groups that this cluster does not serve. They hold no promote up.
         warnings.sharesUnserved(wanted.keySet()
@@ -144,6 +139,21 @@ public final class GroupSync {
         var unused = ends.all();
         result(listed.all());
         previous.retain(Set.copyOf(groups), Set.copyOf(MirrorTopic.namesOf(all)));
+    }
+
+    /** The starts of the mirrors that begin after a group's offset and after their source. */
+    private Map<TopicPartition, Long> laterStarts(
+            LinkAdmin source, Map<String, Map<TopicPartition, OffsetAndMetadata>> groups) {
+        Map<TopicPartition, Long> lowest = new HashMap<>();
+        groups.values()
+                .forEach(offsets ->
+                        offsets.forEach((partition, offset) -> lowest.merge(partition, offset.offset(), Math::min)));
+        Map<TopicPartition, Long> starts =
+                new HashMap<>(target.starts(lowest.keySet()).values());
+        starts.entrySet().removeIf(start -> start.getValue() <= lowest.getOrDefault(start.getKey(), 0L));
+        Map<TopicPartition, Long> atSource = source.starts(starts.keySet()).values();
+        starts.entrySet().removeIf(start -> start.getValue() <= atSource.getOrDefault(start.getKey(), 0L));
+        return starts;
     }
 
     private static Map<String, Map<TopicPartition, OffsetAndMetadata>> only(

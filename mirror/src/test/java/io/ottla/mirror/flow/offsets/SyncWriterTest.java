@@ -43,12 +43,12 @@ class SyncWriterTest {
         history.add(new OffsetSync(5, 1, 1));
         var runs = Map.of(new TopicPartition("t", 0), history, new TopicPartition("t", 1), history);
 
-        writer.write(runs);
+        writer.write(runs, partition -> "");
         assertThat(timeouts).isEqualTo(1);
         assertThat(problems.current().toString()).contains("cannot write to syncs in east");
 
         topicExists = true;
-        writer.write(runs);
+        writer.write(runs, partition -> "");
         assertThat(producer.history()).hasSize(4);
         assertThat(problems.current()).isEmpty();
     }
