@@ -59,6 +59,16 @@ public final class ConnectorOwners {
         });
     }
 
+    /** Whether the stored configuration names an owner that this cluster has not signed, as one that a link has copied does. */
+    public boolean hasForeignOwner(String name, Map<String, String> stored) {
+        String signed = stored.get(OwnerLogin.OWNER);
+        return enabled
+                && signed != null
+                && key.get()
+                        .verifiedName(signed, signedContent(name, OwnerLogin.strip(stored)))
+                        .isEmpty();
+    }
+
     /** The configuration for a worker. An owner with a wrong signature stays in it, which fails the connector. */
     Map<String, String> withLogin(String name, Map<String, String> stored) {
         Map<String, String> config = OwnerLogin.strip(stored);

@@ -26,6 +26,11 @@ final class Lazy<T> {
         return client;
     }
 
+    /** Forgets this client, so that the next use creates another. */
+    synchronized void discard(T used) {
+        client = used.equals(client) ? null : client;
+    }
+
     synchronized void close(Consumer<T> closer) {
         closed = true;
         if (client != null) {

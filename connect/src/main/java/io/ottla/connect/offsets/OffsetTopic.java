@@ -8,6 +8,7 @@ import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.definition.PluginEnvironment;
 import io.ottla.parts.worker.Threads;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,10 +126,18 @@ public final class OffsetTopic implements AutoCloseable {
     }
 
     void write(String connector, Map<Map<String, ?>, Map<String, ?>> offsets, Duration timeout) {
-        List<Future<RecordMetadata>> writes = table.records(name, connector, offsets).stream()
-                .map(record -> producer.get().send(record))
-                .toList();
-        writes.forEach(write -> BrokerCalls.await(write, "write offsets to topic " + name, timeout));
+        Producer<byte[], byte[]> writer = producer.get();
+        List<Future<RecordMetadata>> writes = new ArrayList<>();
+        try {
+            table.records(name, connector, offsets).forEach(record -> writes.add(writer.send(record)));
+            writes.forEach(write -> BrokerCalls.await(write, "write offsets to topic " + name, timeout));
+        } finally {
+            if (!writes.stream().allMatch(Future::isDone)) {
+                // A later retry could overwrite what an operator or the task's successor has written since.
+                producer.discard(writer);
+                writer.close(Duration.ZERO);
+            }
+        }
     }
 
     @Override

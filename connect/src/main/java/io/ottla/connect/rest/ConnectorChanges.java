@@ -10,6 +10,7 @@ import io.ottla.connect.ipc.Message;
 import io.ottla.connect.node.Coordinator;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;
+import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Target;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The endpoints that create, change, restart and delete connectors. Nothing is written before validation has passed. */
 final class ConnectorChanges {
@@ -87,7 +89,14 @@ final class ConnectorChanges {
     }
 
     static HttpResponse target(Request request, Target target) {
-        request.change(connector -> ConfigRecords.target(connector.name(), target));
+        // A paused connector generates no tasks. After an edit, its old ones must not wake.
+        request.change(connector -> Stream.concat(
+                        (connector.target() == Target.PAUSED && target == Target.STARTED
+                                        ? ConfigRecords.withoutOutdatedTasks(connector)
+                                        : List.<Entry>of())
+                                .stream(),
+                        ConfigRecords.target(connector.name(), target).stream())
+                .toList());
         if (target == Target.STOPPED) {
             // An owner that reads a stop and a resume together must still generate the tasks again.
             request.internalTopics().restart(List.of(Unit.of(request.name())));
@@ -116,9 +125,14 @@ final class ConnectorChanges {
     }
 
     static HttpResponse endStandby(Request request) {
-        return Responses.ok(Map.of(
-                "started",
-                request.node().ifUsed().filter(Coordinator::endStandby).isPresent()));
+        Optional<Coordinator> active = request.node().ifUsed();
+        boolean started = active.filter(Coordinator::endStandby).isPresent();
+        List<String> foreign = active.stream()
+                .flatMap(coordinator -> coordinator.internalTopics().currentConfigs().connectors().stream())
+                .filter(connector -> request.node().owners().hasForeignOwner(connector.name(), connector.config()))
+                .map(StoredConnector::name)
+                .toList();
+        return Responses.ok(Map.of("started", started, "without_owner", foreign));
     }
 
     private static Target initialState(JsonNode body) {

@@ -41,6 +41,9 @@ public final class Placement {
     /** The fingerprints of the settings that decide how tasks write. */
     private final Map<String, Integer> settings = new HashMap<>();
 
+    /** Where other nodes took the units that still run here. That must outlast the deletion of their owner records. */
+    private final Map<Unit, Long> taken = new HashMap<>();
+
     private long lastUse = -1;
 
     /** If the two nodes differ, the first stops the unit and then hands it to the second. The first has owned it since {@code firstEpoch}. */
@@ -151,7 +154,8 @@ public final class Placement {
     /** Whether another node has owned the unit since this epoch. */
     public synchronized boolean hasLost(Unit unit, long epoch) {
         Owner owner = owners.get(unit);
-        return owner != null && (!owner.node().equals(self) || owner.firstEpoch() > epoch);
+        return taken.getOrDefault(unit, -1L) > epoch
+                || (owner != null && (!owner.node().equals(self) || owner.firstEpoch() > epoch));
     }
 
     /** The unit's owner, if it is live. */
@@ -182,6 +186,7 @@ public final class Placement {
      */
     public synchronized List<Entry> round(List<Unit> units, Set<Unit> running) {
         List<Entry> entries = new ArrayList<>();
+        taken.keySet().retainAll(running);
         owners.forEach((unit, owner) -> {
             if (owner.node().equals(self) && !owner.next().equals(self) && !running.contains(unit)) {
                 entries.add(assign(unit, owner.next(), owner.next()));
@@ -235,6 +240,9 @@ public final class Placement {
 
     private void setOwner(Unit unit, String node, String next, long offset) {
         Owner old = owners.get(unit);
+        if (old != null && old.node().equals(self) && !node.equals(self)) {
+            taken.put(unit, offset);
+        }
         owners.put(
                 unit,
                 new Owner(node, next, offset, old != null && old.node().equals(node) ? old.firstEpoch() : offset));

@@ -9,6 +9,7 @@ import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
+import java.net.URLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,8 @@ public final class WorkerMain {
 
     /** Serves the node on standard input and output. Takes no arguments. */
     public static void main(String[] arguments) {
+        // The cache would serve the resources of a plugin's jar that has been replaced.
+        URLConnection.setDefaultUseCaches("jar", false);
         Pipe node = Pipe.toNode();
         MemoryGuard memory = new MemoryGuard(node);
         Thread.setDefaultUncaughtExceptionHandler(memory);

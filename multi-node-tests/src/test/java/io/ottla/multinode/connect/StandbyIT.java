@@ -64,6 +64,7 @@ class StandbyIT {
         west.awaitTask("lines", "state", "UNASSIGNED");
         assertThat(source.lines("started")).hasSize(1);
 
+        assertThat(onWest("connect", "edit", "spare", "--own")).contains("changed the owner");
         onWest("connect", "stop", "spare");
         onWest("connect", "offsets", "spare", "--reset");
         east.stop("lines");

@@ -35,6 +35,7 @@ public final class UnequalNodes implements AutoCloseable {
                             "east->west.topics=.*-flowed",
                             "emit.heartbeats.enabled=false",
                             "offset.storage.partitions=2",
+                            "replication.factor=3",
                             "tasks.max=1"));
         } catch (IOException e) {
             east.close();

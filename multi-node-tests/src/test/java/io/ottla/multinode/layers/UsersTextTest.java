@@ -40,6 +40,7 @@ class UsersTextTest {
 
     /** They read binary files, or only look whether a file is one. */
     private static final Set<String> BYTES = Set.of(
+            "DescriptorOptions",
             "JournalEnd",
             "KerberosFiles",
             "ListenerJaas",

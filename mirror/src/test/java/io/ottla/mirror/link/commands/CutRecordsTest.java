@@ -14,9 +14,9 @@ class CutRecordsTest {
     @Test
     void copiesACompactedPartitionAgainOnlyIfItHasATail() {
         var cuts = Map.of(PARTITION, new CommonEnd(100, 100, Optional.empty(), 5));
-        assertThat(new CutRecords("orders", cuts, Map.of(PARTITION, 151L), true).arguments(9))
+        assertThat(new CutRecords("orders", cuts, Map.of(), Map.of(PARTITION, 151L), Map.of(), true).arguments(9))
                 .isEqualTo(Map.of("0.end.offset", "0"));
-        assertThat(new CutRecords("orders", cuts, Map.of(PARTITION, 100L), true).arguments(9))
+        assertThat(new CutRecords("orders", cuts, Map.of(), Map.of(PARTITION, 100L), Map.of(), true).arguments(9))
                 .isEqualTo(Map.of("0.end.offset", "100", "0.synced.at.ms", "5"));
     }
 

@@ -91,13 +91,16 @@ public final class ConnectCommand extends CommandGroup {
 
     @Command(name = "start", description = "Start the connectors that a link has copied, after its failover.")
     void start(@Mixin ConnectOptions api) {
+        JsonNode answer = api.send("POST", "/connector-standby/start", "");
         console.out()
                 .println(
-                        api.send("POST", "/connector-standby/start", "")
-                                        .path("started")
-                                        .asBoolean()
+                        answer.path("started").asBoolean()
                                 ? "starting the connectors"
                                 : "no connector waits for a start");
+        answer.path("without_owner")
+                .forEach(name -> console.err()
+                        .println(
+                                "warning: " + name.asText() + " fails until its owner runs 'connect edit --own' here"));
     }
 
     @Command(name = "delete", description = "Delete a connector and keep its offsets.")

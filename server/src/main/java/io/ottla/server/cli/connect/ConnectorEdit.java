@@ -24,9 +24,12 @@ final class ConnectorEdit {
     @Option(names = "--file", paramLabel = "FILE", description = "Set the settings in this file, as 'create' takes it.")
     private @Nullable Path file;
 
+    @Option(names = "--own", description = "Become the connector's owner, also if no setting changes.")
+    private boolean own;
+
     /** Sends the changes, and says what changed. It names no values, because they may be secret. */
     String apply(ConnectOptions api, String connector) {
-        if (set.isEmpty() && unset.isEmpty() && file == null) {
+        if (set.isEmpty() && unset.isEmpty() && file == null && !own) {
             throw new UsageError("say what to change with --set, --unset or --file");
         }
         ObjectNode patch = wanted();
@@ -48,11 +51,12 @@ final class ConnectorEdit {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        if (changed.isEmpty()) {
+        if (changed.isEmpty() && !own) {
             return "connector " + connector + " has these settings already";
         }
         api.send("PATCH", path, patch.retain(changed).toString());
-        return "changed " + String.join(", ", changed) + " of connector " + connector;
+        return "changed " + (changed.isEmpty() ? "the owner" : String.join(", ", changed)) + " of connector "
+                + connector;
     }
 
     private ObjectNode wanted() {
