@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -33,6 +35,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -60,6 +63,8 @@ final class Cluster implements AutoCloseable {
             "partitioner.class",
             "partitioner.ignore.keys");
 
+    private static final String BOOTSTRAP = "bootstrap.servers";
+
     static final int PROBE_TIMEOUT_MS = 5000;
 
     /** The newest segment is never compacted, and each start reads it. */
@@ -79,11 +84,34 @@ final class Cluster implements AutoCloseable {
     }
 
     private ClusterClients clients(String kind) {
-        return byKind.computeIfAbsent(kind, unused -> {
-            Map<String, String> client = settings.client(alias, kind);
-            client.keySet().removeAll(RESERVED);
-            return new ClusterClients(client.getOrDefault("bootstrap.servers", ""), client);
-        });
+        Map<String, String> client = settings.client(alias, kind);
+        client.keySet().removeAll(RESERVED);
+        String given = client.getOrDefault(BOOTSTRAP, "");
+        if (kind.equals("admin")) {
+            client.putIfAbsent(
+                    "request.timeout.ms",
+                    String.valueOf(Math.min(PROBE_TIMEOUT_MS, settings.timeout().toMillis() / 2)));
+            // The client notices that time-out only when it wakes, and else sleeps until the whole call fails.
+            client.putIfAbsent("metadata.max.age.ms", String.valueOf(PROBE_TIMEOUT_MS));
+        }
+        boolean likeAdmin = !kind.equals("admin")
+                && given.equals(settings.client(alias, "admin").get(BOOTSTRAP));
+        String brokers = likeAdmin ? runningBrokers().orElse(given) : given;
+        return byKind.computeIfAbsent(kind + " " + brokers, unused -> new ClusterClients(brokers, client));
+    }
+
+    /** A new client that begins with a hung broker waits for a whole request time-out. So it begins with those that the cluster names. */
+    private Optional<String> runningBrokers() {
+        try {
+            return result(admin().describeCluster(new DescribeClusterOptions().timeoutMs(2 * PROBE_TIMEOUT_MS))
+                            .nodes())
+                    .stream()
+                    .map(node -> Utils.formatAddress(node.host(), node.port()))
+                    .sorted()
+                    .reduce((some, more) -> some + "," + more);
+        } catch (ApiException unanswered) {
+            return Optional.empty();
+        }
     }
 
     Admin admin() {

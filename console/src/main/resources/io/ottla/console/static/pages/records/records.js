@@ -93,7 +93,7 @@ function Filters({ search }) {
         step: 0.001,
         required: true,
       }),
-    field('end', 'End before', { type: 'datetime-local', step: 0.001 }),
+    field('end', 'End before', { type: 'datetime-local', step: 'any' }),
     field('partition', 'Partition', { type: 'number', min: 0, placeholder: 'All' }),
     field('key', 'Key equals'),
     field('text', 'Contains text'),
