@@ -228,7 +228,7 @@ public final class Coordinator {
         // A lost unit must be abandoned before the new assignments stop it cleanly.
         renewLeases(suspended);
         workers.assign(next, !connectors.isEmpty());
-        generations.advance(connectors);
+        generations.advance(connectors, gate.open());
         checkSecrets(connectors);
     }
 

@@ -62,16 +62,21 @@ public final class TaskGenerations {
         return failures;
     }
 
-    /** Starts the outstanding work in the background. */
-    void advance(List<StoredConnector> connectors) {
+    /** Starts the outstanding work in the background. {@code open} has the generations whose former tasks have ended. */
+    void advance(List<StoredConnector> connectors, Map<String, Long> open) {
+        // An earlier fence would abort the last transaction of those tasks.
+        Predicate<StoredConnector> due = connector -> needsFencing(connector)
+                && (connector.fencing().taskCount() == 0
+                        || open.getOrDefault(connector.name(), -2L)
+                                == connector.tasks().version());
         generated.keySet().removeIf(name -> !owns(name));
         failures.keySet().removeIf(name -> !owns(name));
         for (StoredConnector connector : connectors) {
             String name = connector.name();
             if (owns(name)
-                    && (generated.containsKey(name) || failures.containsKey(name) || needsFencing(connector))
+                    && (generated.containsKey(name) || failures.containsKey(name) || due.test(connector))
                     && busy.add(name)) {
-                pool.execute(() -> commitAndFence(name));
+                pool.execute(() -> commitAndFence(name, due));
             }
         }
     }
@@ -80,7 +85,7 @@ public final class TaskGenerations {
         pool.shutdownNow();
     }
 
-    private void commitAndFence(String name) {
+    private void commitAndFence(String name, Predicate<StoredConnector> due) {
         try {
             Message.TaskConfigs tasks = generated.get(name);
             if (tasks != null) {
@@ -93,7 +98,7 @@ public final class TaskGenerations {
                 }
                 generated.remove(name, tasks);
             }
-            internalTopics.currentConfigs().connector(name).ifPresent(this::fence);
+            internalTopics.currentConfigs().connector(name).filter(due).ifPresent(this::fence);
             failures.remove(name);
         } catch (RuntimeException e) {
             String failure = "Cannot commit or fence the tasks of connector " + name + "; retrying: " + e.getMessage();

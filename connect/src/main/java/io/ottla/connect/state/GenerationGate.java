@@ -72,4 +72,15 @@ public final class GenerationGate {
         Gate gate = gates.get(assignment.unit().connector());
         return !assignment.unit().hasTask() || (gate != null && gate.open());
     }
+
+    /** The generations whose former tasks have ended, by connector. */
+    public Map<String, Long> open() {
+        Map<String, Long> open = new HashMap<>();
+        gates.forEach((name, gate) -> {
+            if (gate.open()) {
+                open.put(name, gate.generation());
+            }
+        });
+        return open;
+    }
 }
