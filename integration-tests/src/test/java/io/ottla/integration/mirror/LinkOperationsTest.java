@@ -113,7 +113,7 @@ class LinkOperationsTest {
         WEST.awaitRecords("ended", "3:d");
         WEST.awaitRecords("ended-table", "0:a", "1:b", "2:c");
         WEST.awaitRecords("ended-later", "0:x", "1:y");
-        WEST.awaitCommitted("ended", 3);
+        soon(() -> assertThat(WEST.committed("ended")).containsValue(3L));
         WEST.awaitLink("ended", "/warnings/unread records", "ended will skip");
         WEST.awaitStatus("timed", "/mirror_lags/0/lost_records", "0");
     }

@@ -63,7 +63,39 @@ class WayBackTest {
     }
 
     @Test
-    void soDoesTheOldSourceOfASwap() {
+    void soDoesOneThatHasBecomeCompactedAndItsRestingGroupKeepsItsPlace() {
+        EAST.create("table", "old");
+        EAST.commit("table", 0);
+        json(WEST.tryLink("table", EAST, "", FROM_THE_END));
+        EAST.write("table", "a");
+        WEST.awaitRecords("table", "1:a");
+        soon(() -> assertThat(WEST.committed("table")).containsValue(1L));
+        WEST.act("table", "failover");
+        EAST.configure("table", "cleanup.policy", "compact");
+        EAST.link("table", WEST);
+
+        assertThat(EAST.act("table", "truncate-and-restore")).contains("keeps older records");
+
+        followsTwoWrites("table", "0:old", "1:a", "2:b", "3:c");
+        EAST.awaitRounds("table", WEST);
+        assertThat(EAST.committed("table")).containsValue(0L);
+    }
+
+    @Test
+    void aGroupThatStaysAheadOfTheSourceIsNamed() {
+        EAST.create("further", "a", "b");
+        EAST.commit("further", 1);
+        WEST.link("further", EAST);
+        WEST.awaitCommitted("further", 1);
+        WEST.awaitRounds("further", EAST);
+
+        WEST.commit("further", 2);
+
+        WEST.awaitLink("further", "/warnings/groups ahead", "further are higher here");
+    }
+
+    @Test
+    void theOldSourceOfASwapKeepsThemToo() {
         EAST.create("swapped", "old");
         json(EAST.tryLink("swapped", WEST, "", Map.of("topics.exclude", ".*")));
         json(WEST.tryLink("swapped", EAST, "", FROM_THE_END));

@@ -57,10 +57,9 @@ public enum History {
             }
         });
         here.forEach((topic, config) -> {
-            if (!TopicSettings.expires(config)) {
-                found.remove(topic);
-            } else if (!TopicSettings.longerRetention(config, requireNonNull(there.get(topic)))
-                    .isEmpty()) {
+            if (TopicSettings.expires(config)
+                    && !TopicSettings.longerRetention(config, requireNonNull(there.get(topic)))
+                            .isEmpty()) {
                 found.put(topic, LONGER);
             }
         });

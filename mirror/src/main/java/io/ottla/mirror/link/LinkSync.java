@@ -86,6 +86,9 @@ public final class LinkSync {
         Set<String> unmirrored = new TreeSet<>(link.findsTopics() ? selected : Set.of());
         unmirrored.removeIf(
                 topic -> mirrors.containsKey(topic) ? mirrors.get(topic).isLinked() : !failedOver.contains(topic));
+        if (!unmirrored.isEmpty()) {
+            unmirrored.removeAll(source.mirroredFrom(target.clusterId()));
+        }
         topics.checkFormer(unmirrored.stream()
                 .flatMap(topic -> Stream.ofNullable(mirrors.get(topic)))
                 .toList());

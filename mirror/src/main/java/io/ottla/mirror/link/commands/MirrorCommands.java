@@ -129,7 +129,9 @@ final class MirrorCommands {
         note(mirrors.keySet(), Promotion.REQUESTED);
         Map<String, String> problems = Notes.PROBLEM.read(link);
         Map<String, String> warnings = Notes.WARNING.read(link);
-        String aboutGroups = warnings.getOrDefault(GroupSync.SUBJECT, warnings.getOrDefault(OffsetWarnings.EARLY, ""));
+        String aboutGroups = Stream.of(GroupSync.SUBJECT, OffsetWarnings.EARLY, OffsetWarnings.AHEAD)
+                .flatMap(subject -> Stream.ofNullable(warnings.get(subject)))
+                .collect(Collectors.joining("; "));
         for (String name : mirrors.keySet()) {
             String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))

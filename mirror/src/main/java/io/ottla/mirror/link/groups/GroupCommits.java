@@ -20,6 +20,7 @@ final class GroupCommits {
     private final CopiedOffsets previous;
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> changes = new HashMap<>();
     private final Map<String, Set<TopicPartition>> refused = new TreeMap<>();
+    private final Set<String> ahead = new TreeSet<>();
     private final Map<String, KafkaException> failures = new TreeMap<>();
 
     /** {@code current} has the groups' offsets here, and {@code ends} those of the mirrors. */
@@ -33,6 +34,14 @@ final class GroupCommits {
         current.values().forEach((group, here) -> {
             var offsets = requireNonNull(wanted.get(group));
             changes.put(group, GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), here, ends));
+            offsets.forEach((partition, offset) -> {
+                OffsetAndMetadata own = here.get(partition);
+                if (own != null
+                        && own.offset() > offset.offset()
+                        && !changes.getOrDefault(group, Map.of()).containsKey(partition)) {
+                    ahead.add(group);
+                }
+            });
         });
         changes.values().removeIf(Map::isEmpty);
         failures.putAll(current.failures());
@@ -40,6 +49,11 @@ final class GroupCommits {
 
     Map<String, Map<TopicPartition, OffsetAndMetadata>> changes() {
         return changes;
+    }
+
+    /** The groups that keep a higher offset here than they have at the source. */
+    Set<String> ahead() {
+        return ahead;
     }
 
     /** The commit of a group's changes has failed. */

@@ -9,7 +9,19 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Decides which offsets of one group a link commits. */
 public final class GroupOffsets {
+    /** The metadata of an offset that a link has raised. The group's own commit replaces it. */
+    private static final String RAISED = "raised by a link";
+
     private GroupOffsets() {}
+
+    /** Drops the offsets that another link has raised, where the group has its own here. This cluster may have the records between. */
+    static void dropRaised(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> groups,
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> here) {
+        groups.forEach((group, offsets) -> offsets.entrySet()
+                .removeIf(offset -> offset.getValue().metadata().equals(RAISED)
+                        && here.getOrDefault(group, Map.of()).get(offset.getKey()) != null));
+    }
 
     /** The offsets in the given partitions, lowered to their ends. A lowered offset loses its epoch, which is of a later record. */
     public static Map<TopicPartition, OffsetAndMetadata> clamp(
@@ -34,7 +46,7 @@ public final class GroupOffsets {
                 return offset;
             }
             raised.add(group);
-            return new OffsetAndMetadata(start, offset.metadata());
+            return new OffsetAndMetadata(start, RAISED);
         }));
         return raised;
     }

@@ -119,8 +119,9 @@ public final class GroupSync {
         var ends = committer.ends(partitions, IsolationLevel.READ_UNCOMMITTED);
         var wanted = only(due, ends.values().keySet());
         new EpochEnds(source, clients).lower(wanted.values(), ends.values());
-        warnings.raised(GroupOffsets.raise(wanted, laterStarts(source, wanted)));
         var current = kinds.committed(target, wanted.keySet());
+        GroupOffsets.dropRaised(wanted, current.values());
+        warnings.raised(GroupOffsets.raise(wanted, laterStarts(source, wanted)));
         // There is no answer about share groups that this cluster does not serve. They hold no promote up.
         warnings.sharesUnserved(wanted.keySet()
                 .removeIf(group -> !current.values().containsKey(group)
@@ -255,6 +256,7 @@ public final class GroupSync {
                         "the offsets of " + named(groups)
                                 + " are not copied, because a group with members here takes none"));
         commits.remember();
+        warnings.ahead(commits.ahead());
         return commits.failures();
     }
 

@@ -16,6 +16,9 @@ public final class OffsetWarnings {
     /** The subject of the warning about groups that have not read up to the start of a mirror. */
     public static final String EARLY = "unread records";
 
+    /** The subject of the warning about groups whose offsets the link does not lower. */
+    public static final String AHEAD = "groups ahead";
+
     private static final String NO_GROUPS =
             "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
                     + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
@@ -29,6 +32,7 @@ public final class OffsetWarnings {
     private Set<String> unstarted = Set.of();
     private List<TopicPartition> passed = List.of();
     private Set<String> raised = Set.of();
+    private Set<String> ahead = Set.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -66,6 +70,11 @@ public final class OffsetWarnings {
     /** The groups whose offsets lie before the start of a mirror. */
     void raised(Set<String> groups) {
         raised = groups;
+    }
+
+    /** The groups that keep a higher offset here than they have at the source. */
+    void ahead(Set<String> groups) {
+        ahead = groups;
     }
 
     /** A round has compared the offsets in all partitions of these topics. */
@@ -109,6 +118,12 @@ public final class OffsetWarnings {
                     EARLY,
                     "after a move, " + GroupSync.named(raised)
                             + " will skip the unread records before the mirrors' start");
+        }
+        if (!ahead.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    AHEAD,
+                    "the offsets of " + GroupSync.named(ahead)
+                            + " are higher here than at the source, and stay; reset them here unless they have read here");
         }
         return warnings;
     }
