@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 record Abilities(InstalledPlugins plugins, HostSettings worker) {
     private static final String REGISTRY = "schema.registry.url";
 
-    /** Whether the connector, its converters, transforms and predicates are installed, its converters find a registry, and the worker has the transactions that it requires. */
+    /**
+     * Whether this node can run the connector. Its class, converters, transforms and predicates must be installed. Its
+     * converters must find a registry. The worker must have transactions if the connector requires them.
+     */
     boolean canRun(Map<String, String> config) {
         return (hasReference(config.get("connector.class"), config.get("connector.plugin.version"))
                         || plugins.connector(config).isPresent())

@@ -142,7 +142,10 @@ public final class RegistryImage {
         return Optional.ofNullable(configs.get(scope));
     }
 
-    /** The effective configuration. The first of the subject's, its context's and that of all contexts applies. A subject's own takes its missing switches from {@code /config}, as in Confluent's registry. */
+    /**
+     * The effective configuration. The first of the subject's, its context's and that of all contexts applies. A
+     * subject's own takes its missing switches from {@code /config}, as in Confluent's registry.
+     */
     public Config config(SubjectName subject) {
         if (level1) {
             return Stream.of(subject.ofContext(), SubjectName.GLOBAL)
