@@ -177,7 +177,7 @@ public final class PipelineLoad implements Load {
         });
         List.of("-source", "-sink")
                 .forEach(kind -> api(1).expect(204, "DELETE", "/connectors/" + topic + kind, Map.of()));
-        api(2).expect(200, "DELETE", LINKS + "/" + topic + "?force=true", Map.of());
+        api(2).expect(204, "DELETE", LINKS + "/" + topic + "?force=true", Map.of());
     }
 
     private List<String> values(String name) {
