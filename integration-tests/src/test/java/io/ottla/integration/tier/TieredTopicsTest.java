@@ -15,9 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -30,6 +33,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +59,19 @@ class TieredTopicsTest {
                 .set("ottla.tier.cache.bytes", "4194304")
                 .start();
         admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()));
+    }
+
+    /** Some tests take the store away. The broker finds it again a little after its return. */
+    @BeforeEach
+    void awaitStore() {
+        NewTopic tiered = new NewTopic("probe", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
+        await("the broker has found the store")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .ignoreException(ExecutionException.class)
+                .untilAsserted(() -> admin.createTopics(List.of(tiered), new CreateTopicsOptions().validateOnly(true))
+                        .all()
+                        .get());
     }
 
     @AfterAll
