@@ -123,8 +123,8 @@ public final class PipelineLoad implements Load {
         readers.stream().filter(Future::isDone).forEach(JavaClients::get);
         Map<Client, Long> progress = new HashMap<>();
         read.forEach(
-                (name, values) -> progress.put(new Client(Work.COPIES, "the reader of " + name), (long) values.size()));
-        progress.put(new Client(Work.COPIES, "the sink of " + topic), sink.bytesOf("target"));
+                (name, values) -> progress.put(new Client(Work.READS, "the reader of " + name), (long) values.size()));
+        progress.put(new Client(Work.READS, "the sink of " + topic), sink.bytesOf("target"));
         return progress;
     }
 

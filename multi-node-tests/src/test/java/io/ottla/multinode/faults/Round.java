@@ -1,16 +1,13 @@
 package io.ottla.multinode.faults;
 
 import io.ottla.multinode.harness.Form;
-import io.ottla.multinode.workload.Load.Work;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -59,21 +56,16 @@ record Round(int number, List<Strike> strikes, long seed) {
         faults.forEach((act, fault) -> {
             long begun = System.nanoTime();
             scene.note("wait for progress under " + act);
-            scene.watch().awaitProgress(goesOnUnder(act));
+            scene.watch().awaitProgress();
             if (scene.hasOneAct()) {
                 fault.check().run();
                 scene.hold(length.minus(Scene.since(begun)));
-                scene.watch().awaitProgress(goesOnUnder(act));
+                scene.watch().awaitProgress();
             }
             scene.note("end " + act);
             fault.end().run();
         });
         scene.awaitWhole();
-    }
-
-    /** A task stays on a node that the cluster keeps, and waits there for a leader behind the cut. Health must warn meanwhile. */
-    private static Set<Work> goesOnUnder(Act act) {
-        return act == Act.CUT_PAIR ? EnumSet.complementOf(EnumSet.of(Work.COPIES)) : EnumSet.allOf(Work.class);
     }
 
     private static Integer victim(Scene scene, Aim aim, List<Integer> spared) {

@@ -37,8 +37,7 @@ final class Watch implements AutoCloseable {
     /** The slowest warning comes after 10 s. Looks are counted instead of seconds, because the test itself may be starved. */
     private static final int SILENT_LOOKS_MAX = 30;
     /** A step or two may be answers from before a fault. */
-    private static final Map<Work, Integer> STEPS =
-            Map.of(Work.RECORDS, 20, Work.TRANSACTIONS, 2, Work.READS, 3, Work.COPIES, 3);
+    private static final Map<Work, Integer> STEPS = Map.of(Work.RECORDS, 20, Work.TRANSACTIONS, 2, Work.READS, 3);
 
     private final Supplier<Map<Client, Long>> progress;
     private final BooleanSupplier allSeemWell;

@@ -8,9 +8,7 @@ public interface Load extends AutoCloseable {
     enum Work {
         RECORDS,
         TRANSACTIONS,
-        READS,
-        /** Copies by tasks that run on the nodes. A cut between nodes also lies between such a task and a leader. */
-        COPIES
+        READS
     }
 
     /** A client, or its share of one partition. Each can stand still by itself. */
