@@ -113,7 +113,7 @@ final class NodeHttp {
         NodeParts parts = new NodeParts(
                 system,
                 Broker.of(broker),
-                new NodeFacts(system, Broker.of(broker), stats),
+                new NodeFacts(system, Broker.of(broker), stats, broker::lostLeaders),
                 peers,
                 access.tls(),
                 security,

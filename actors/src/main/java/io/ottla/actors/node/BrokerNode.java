@@ -320,6 +320,11 @@ public final class BrokerNode<C extends Coordination> {
         return contact.stuckVoters();
     }
 
+    /** The brokers that go on leading although this node cannot reach them. */
+    public List<Integer> lostLeaders() {
+        return contact.lostLeaders();
+    }
+
     /** Whether no other broker stays, as far as this node knows: all are fenced, or leave too. */
     public boolean isLast() {
         return ControlledShutdown.isLast(services.metadata().image(), services.nodeId());

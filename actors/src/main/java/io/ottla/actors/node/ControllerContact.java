@@ -33,6 +33,7 @@ final class ControllerContact {
     private volatile List<DamagedLog> damaged = List.of();
     private volatile Optional<StallReport> stalls = Optional.empty();
     private volatile List<Integer> stuckVoters = List.of();
+    private volatile List<Integer> lostLeaders = List.of();
     private volatile long heardAtMs = Uptime.ms();
 
     /** {@code lacksMajority} tells whether a controller of this epoch runs on this node, and has not heard its voters lately. */
@@ -119,6 +120,15 @@ final class ControllerContact {
 
     void stalls(Optional<StallReport> report) {
         stalls = report;
+    }
+
+    /** The brokers that go on leading although this node cannot reach them. */
+    List<Integer> lostLeaders() {
+        return lostLeaders;
+    }
+
+    void lostLeaders(List<Integer> brokers) {
+        lostLeaders = brokers;
     }
 
     /** The logs with a hole. They are set before the node is {@link #ready}. */

@@ -50,6 +50,8 @@ final class SelfCheck {
         MetadataImage image = parts.metadata().image();
         long stallMs = parts.settings().stallMs();
         contact.stalls(stalls.look(image, nowMs, elapsedMs, stallMs));
+        // By then the controller has had its time to move the leaderships.
+        contact.lostLeaders(stalls.unreachedFor(2 * stallMs));
         isolation.look(image, contact.heardAtMs(), nowMs, elapsedMs, stallMs);
         dismissals.recall();
     }

@@ -76,8 +76,13 @@ final class StallWatch {
         unreachedMs.keySet().retainAll(silent.keySet());
         silent.forEach((leader, sinceMs) ->
                 unreachedMs.merge(leader, 0L, (before, unused) -> Math.min(before + elapsedMs, nowMs - sinceMs)));
+        return unreachedFor(stallMs);
+    }
+
+    /** The leaders that had not answered for so long at the last look. */
+    List<Integer> unreachedFor(long ms) {
         return unreachedMs.entrySet().stream()
-                .filter(leader -> leader.getValue() >= stallMs)
+                .filter(leader -> leader.getValue() >= ms)
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

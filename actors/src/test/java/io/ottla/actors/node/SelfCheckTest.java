@@ -253,6 +253,22 @@ class SelfCheckTest {
     }
 
     @Test
+    void aLeaderIsLostOnlyIfItStillLeadsAfterASecondStall() {
+        silentLeaders.put(2, nowMs);
+        silentLeaders.put(3, nowMs);
+        run(STALL_MS + 1_000);
+        assertThat(contact.lostLeaders()).isEmpty();
+
+        silentLeaders.remove(3);
+        run(STALL_MS);
+        assertThat(contact.lostLeaders()).containsExactly(2);
+
+        silentLeaders.clear();
+        run(1_000);
+        assertThat(contact.lostLeaders()).isEmpty();
+    }
+
+    @Test
     void aLeaderThatHearsNobodyIsIsolatedUntilAFollowerFetches() {
         run(STALL_MS - 500);
         assertThat(replica(0).sendsClientsAway()).isFalse();

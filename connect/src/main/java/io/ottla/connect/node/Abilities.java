@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Judges whether this node can run a connector, without running any plugin. It may read the plugin folders. */
-record Abilities(InstalledPlugins plugins, HostSettings worker) {
+record Abilities(InstalledPlugins plugins, HostSettings worker, BooleanSupplier cutOff) {
     private static final String REGISTRY = "schema.registry.url";
 
     /**
      * Whether this node can run the connector. Its class, converters, transforms and predicates must be installed. Its
-     * converters must find a registry. The worker must have transactions if the connector requires them.
+     * converters must find a registry. The worker must have transactions if the connector requires them. A node that is
+     * cut off from a leader can run none.
      */
     boolean canRun(Map<String, String> config) {
-        return (hasReference(config.get("connector.class"), config.get("connector.plugin.version"))
+        return !cutOff.getAsBoolean()
+                && (hasReference(config.get("connector.class"), config.get("connector.plugin.version"))
                         || plugins.connector(config).isPresent())
                 && !worker.lacksExactlyOnceFor(config)
                 && Component.all(config, worker.values()).stream().allMatch(this::canRun);

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -65,6 +66,7 @@ public final class ConnectNode implements AutoCloseable {
      * @param standby tells what links have to do with these topics, of which the first is the placement topic
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
+     * @param cutOff whether a broker goes on leading that this node cannot reach
      */
     public record Host(
             String clusterId,
@@ -74,7 +76,8 @@ public final class ConnectNode implements AutoCloseable {
             Predicate<String> hasTopic,
             Function<List<String>, Standby> standby,
             ClusterClients clients,
-            Supplier<NodeKey> key) {}
+            Supplier<NodeKey> key,
+            BooleanSupplier cutOff) {}
 
     /** Creates an inactive Connect. */
     public ConnectNode(ConnectSettings settings, Host host) {
@@ -299,7 +302,7 @@ public final class ConnectNode implements AutoCloseable {
 
     private synchronized void join(InternalTopics internalTopics, ClusterClients opened) {
         Abilities abilities = new Abilities(
-                plugins, new HostSettings(settings.start(workerDefaults()).properties()));
+                plugins, new HostSettings(settings.start(workerDefaults()).properties()), host.cutOff());
         Coordinator joined = new Coordinator(settings, name(), internalTopics, workers(), abilities, this::standby);
         clients = opened;
         coordinator = joined;

@@ -191,7 +191,8 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             node::hasTopic,
                             this::standby,
                             node.clients(),
-                            () -> node.peers().key()));
+                            () -> node.peers().key(),
+                            () -> !node.facts().lostLeaders().isEmpty()));
             loaded.settings().topicReplicas().forEach(node::keepReplicas);
             connect = loaded;
         }

@@ -6,6 +6,7 @@ import io.ottla.connect.definition.HostSettings;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,9 +34,13 @@ class AbilitiesTest {
         Map<String, String> config = settings(ofConnector);
         config.putIfAbsent("connector.class", "io.ottla.connect.worker.SinkTaskTest$Demo");
 
-        Abilities abilities = new Abilities(new InstalledPlugins(List.of()), new HostSettings(settings(ofWorker)));
+        AtomicBoolean cutOff = new AtomicBoolean();
+        Abilities abilities =
+                new Abilities(new InstalledPlugins(List.of()), new HostSettings(settings(ofWorker)), cutOff::get);
 
         assertThat(abilities.canRun(config)).isEqualTo(runs);
+        cutOff.set(true);
+        assertThat(abilities.canRun(config)).as("while the node is cut off").isFalse();
     }
 
     private static Map<String, String> settings(String text) {

@@ -38,7 +38,8 @@ class ConnectNodeTest {
                 topic -> true,
                 topics -> Standby.NONE,
                 ClusterClients.anonymous(""),
-                NodeKey::random);
+                NodeKey::random,
+                () -> false);
         try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();

@@ -109,6 +109,31 @@ class FlowFaultsTest {
     }
 
     @Test
+    void aProcessThatIsCutOffCopiesOnlyWhileNoOtherDoes() {
+        EAST.create("cut", "a");
+        try (RunningFlow cut = new RunningFlow("cut", EAST, WEST)) {
+            awaitValues(WEST, "cut.cut", "a");
+            cut.cutOff(Optional.of("no broker 2"));
+            cut.awaitProblem("node", "no broker 2");
+            EAST.write("cut", "b");
+            awaitValues(WEST, "cut.cut", "a", "b");
+
+            try (RunningFlow other = new RunningFlow("cut", EAST, WEST)) {
+                cut.awaitProblem("node", "so other processes copy");
+                EAST.write("cut", "c");
+                awaitValues(WEST, "cut.cut", "a", "b", "c");
+                soon(() -> assertThat(other.metric("lag_records")).containsExactly(0.0));
+                cut.awaitCaughtUp("node");
+                assertThat(cut.metric("lag_records")).isEmpty();
+            }
+            EAST.write("cut", "d");
+            awaitValues(WEST, "cut.cut", "a", "b", "c", "d");
+            cut.cutOff(Optional.empty());
+            cut.awaitCaughtUp();
+        }
+    }
+
+    @Test
     void membersWithDifferentTopicsSaySo() {
         try (RunningFlow first = new RunningFlow("teams", EAST, WEST)) {
             try (RunningFlow second = new RunningFlow("teams", EAST, WEST, "topics=teams-two")) {

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -51,6 +52,10 @@ final class RunningFlow implements AutoCloseable {
 
     Map<String, String> status() {
         return requireNonNull(mirror.status().get(name));
+    }
+
+    void cutOff(Optional<String> reason) {
+        mirror.cutOff(reason);
     }
 
     FlowReport report() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -25,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One task: a member of the flow's group on the target, which runs a {@link CopyStream} for its share of the partitions. */
 final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
+    private static final String NODE = "node";
+
     private final String name;
     private final ActorSystem<?> system;
+    private final boolean cutOff;
     private final Takeover takeover;
     private final StoppedPartitions stopped;
     private final TaskWatch watch;
@@ -35,6 +39,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private @Nullable ProgressLog log;
     private String progressTopicId = "";
     private boolean recovered;
+    private boolean standsAside;
     private @Nullable Consumer<byte[], byte[]> member;
     private @Nullable Share share;
     private @Nullable CopyStream stream;
@@ -44,7 +49,12 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private boolean besideMirrorMaker;
 
     CopyJob(Flow flow, String name, ActorSystem<?> system) {
-        super(flow, TaskWatch.role(flow.settings(), name));
+        this(flow, name, system, flow.reach().cutOff().isPresent());
+    }
+
+    private CopyJob(Flow flow, String name, ActorSystem<?> system, boolean cutOff) {
+        super(flow, TaskWatch.role(flow.settings(), name, cutOff));
+        this.cutOff = cutOff;
         this.name = name;
         this.system = system;
         watch = new TaskWatch(flow, name, source, target);
@@ -55,6 +65,37 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
 
     @Override
     void work() {
+        flow.reach().interruptibly(() -> {
+            if (!leavesWorkToOthers()) {
+                copy();
+            }
+        });
+    }
+
+    /** A task whose node is cut off is a member only while the group has no better one. A failure is its way out of the group. */
+    private boolean leavesWorkToOthers() {
+        Optional<String> reason = flow.reach().cutOff();
+        if (reason.isPresent() != cutOff) {
+            throw new KafkaException(reason.orElse("this node reaches all brokers again"));
+        }
+        if (reason.isEmpty()) {
+            flow.problems().clear(NODE);
+        } else if (hasElapsed("members", Duration.ofSeconds(2))) {
+            waitsFor("the group " + settings.taskGroup() + " in " + settings.target);
+            standsAside = watch.hasMemberThatIsNotCutOff();
+            flow.problems().report(NODE, reason.get() + (standsAside ? ", so other processes copy" : ""));
+            if (standsAside && member != null) {
+                throw new KafkaException("another process takes over, because " + reason.get());
+            } else if (standsAside) {
+                watch.measure(Set.of(), Set.of());
+                flow.backlog().works(name, System.currentTimeMillis());
+                recovered = true;
+            }
+        }
+        return standsAside;
+    }
+
+    private void copy() {
         if (member == null) {
             member = join();
         }

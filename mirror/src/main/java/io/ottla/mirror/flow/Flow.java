@@ -26,6 +26,7 @@ record Flow(
         Problems problems,
         Backlog backlog,
         FlowMetrics metrics,
+        NodeReach reach,
         Set<String> leaders,
         Map<TopicPartition, LostTail> lostTails,
         AtomicBoolean refusesNotes) {
@@ -41,6 +42,7 @@ record Flow(
                 problems,
                 backlog,
                 new FlowMetrics(settings, naming, problems, backlog),
+                new NodeReach(),
                 ConcurrentHashMap.newKeySet(),
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean());

@@ -39,6 +39,7 @@ public final class FlowWorker {
     public FlowWorker(PartContext node, Map<String, String> settings) {
         this.node = node;
         worker = node.worker(MirrorProcess.class, settings);
+        worker.keepTelling(() -> MirrorProcess.news(node.facts().lostLeaders()));
         var unused = worker.address();
         try {
             MirrorFile.flows(

@@ -13,6 +13,7 @@ import io.ottla.mirror.job.Job;
 import io.ottla.mirror.job.JobActor;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -122,6 +123,11 @@ public final class Mirror implements AutoCloseable {
             status.put(flow.settings().name(), problems);
         }
         return status;
+    }
+
+    /** While there is a reason, the tasks leave their partitions to the processes that have none. */
+    public void cutOff(Optional<String> reason) {
+        flows.forEach(flow -> flow.reach().cutOff(reason));
     }
 
     /** The state of each flow, with its metrics. */

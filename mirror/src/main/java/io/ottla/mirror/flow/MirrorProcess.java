@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class MirrorProcess implements Worker {
     public static final String FILE = "config";
     public static final String TARGETS = "clusters";
+    private static final String CUT_OFF = "cut.off";
     private static final String LOOPBACK = "127.0.0.1";
     private static final Logger LOG = LoggerFactory.getLogger(MirrorProcess.class);
 
@@ -63,6 +64,16 @@ public final class MirrorProcess implements Worker {
             server.start(() -> Map.of("file", Map.of(file, reason)), this::reports, this::metrics);
         }
         return "http://" + LOOPBACK + ":" + server.port();
+    }
+
+    /** What a node tells its worker. */
+    static Map<String, String> news(List<Integer> lostLeaders) {
+        return lostLeaders.isEmpty() ? Map.of() : Map.of(CUT_OFF, "this node cannot reach the brokers " + lostLeaders);
+    }
+
+    @Override
+    public void hear(Map<String, String> news) {
+        running.ifPresent(mirror -> mirror.cutOff(Optional.ofNullable(news.get(CUT_OFF))));
     }
 
     private List<FlowReport> reports() {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.ottla.mirror.flow.progress.CopyEnd;
 import io.ottla.mirror.flow.settings.FlowSettings;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +18,17 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** What a task asks the clusters between two plans: the lag, open transactions, lost records, and the other members. */
 record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
     private static final String SELECTION = "selection";
+    private static final String CUT_OFF = "|cut-off|";
     private static final Pattern SELECTS = Pattern.compile("\\|selects-(\\w+)\\|");
 
-    /** The part of a member's client id by which the others compare their files. */
-    static String role(FlowSettings settings, String task) {
-        return task + "|selects-" + settings.selection();
+    /** The part of a member's client id by which the others compare their files, and see that its node is cut off. */
+    static String role(FlowSettings settings, String task, boolean cutOff) {
+        return task + (cutOff ? CUT_OFF : "|") + "selects-" + settings.selection();
     }
 
     /** Measures the lag of the share's partitions. Only those with a leader are asked. */
@@ -78,13 +81,9 @@ record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
     void compareSelections() {
         String group = flow.settings().taskGroup();
         String own = flow.settings().selection();
-        var described = target.admin()
-                .describeClassicGroups(
-                        List.of(group), new DescribeClassicGroupsOptions().timeoutMs(Cluster.PROBE_TIMEOUT_MS));
         Set<String> hosts = new TreeSet<>();
         try {
-            for (MemberDescription member :
-                    requireNonNull(result(described.all()).get(group)).members()) {
+            for (MemberDescription member : members()) {
                 Matcher selects = SELECTS.matcher(member.clientId());
                 if (selects.find() && !selects.group(1).equals(own)) {
                     hosts.add(member.host());
@@ -103,5 +102,22 @@ record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
                                     + " but select or name topics differently, so some partitions are not copied: give all the same file, or"
                                     + " give the source another name in clusters");
         }
+    }
+
+    /** Whether the group has a member whose node reaches all leaders. */
+    boolean hasMemberThatIsNotCutOff() {
+        try {
+            return members().stream().anyMatch(member -> !member.clientId().contains(CUT_OFF));
+        } catch (GroupIdNotFoundException e) {
+            return false;
+        }
+    }
+
+    private Collection<MemberDescription> members() {
+        String group = flow.settings().taskGroup();
+        var described = target.admin()
+                .describeClassicGroups(
+                        List.of(group), new DescribeClassicGroupsOptions().timeoutMs(Cluster.PROBE_TIMEOUT_MS));
+        return requireNonNull(result(described.all()).get(group)).members();
     }
 }

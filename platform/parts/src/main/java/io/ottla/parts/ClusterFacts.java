@@ -19,6 +19,9 @@ public interface ClusterFacts {
     /** One topic. */
     Optional<Topic> topic(String name);
 
+    /** The brokers that go on leading although this node cannot reach them. Its parts should leave their work to other nodes. */
+    List<Integer> lostLeaders();
+
     /** This node's log directories. Blocks. */
     List<Disk> disks();
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
@@ -36,6 +37,7 @@ public final class NodeFacts implements ClusterFacts {
     private final QuorumJournal journal;
     private final Broker broker;
     private final BrokerStats stats;
+    private final Supplier<List<Integer>> lostLeaders;
     private final Map<Integer, Long> fencedAtMs = new ConcurrentHashMap<>();
 
     /** Weak, so that the list takes no memory when nobody asks. */
@@ -44,7 +46,8 @@ public final class NodeFacts implements ClusterFacts {
     private record TopicList(long sequenceNr, int defaultMinInSync, List<Topic> topics) {}
 
     /** Starts to note when brokers are fenced, because the metadata holds no times. */
-    public NodeFacts(ActorSystem<?> system, Broker broker, BrokerStats stats) {
+    public NodeFacts(ActorSystem<?> system, Broker broker, BrokerStats stats, Supplier<List<Integer>> lostLeaders) {
+        this.lostLeaders = lostLeaders;
         this.journal = QuorumJournal.get(system.classicSystem());
         this.broker = broker;
         this.stats = stats;
@@ -126,6 +129,11 @@ public final class NodeFacts implements ClusterFacts {
         return partition.replicas().stream()
                 .filter(id -> !partition.addingReplicas().contains(id))
                 .toList();
+    }
+
+    @Override
+    public List<Integer> lostLeaders() {
+        return lostLeaders.get();
     }
 
     @Override

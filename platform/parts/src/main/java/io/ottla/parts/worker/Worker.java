@@ -11,6 +11,9 @@ public interface Worker {
      */
     String start(Map<String, String> settings) throws Exception;
 
+    /** Gets what {@link WorkerProcess#keepTelling} supplies, about every second after the start. It must not block. */
+    default void hear(Map<String, String> news) {}
+
     /** Called when the node stops or dies. The process ends after five seconds at the latest. */
     void stop();
 }

@@ -16,15 +16,21 @@ public final class WorkerMain {
     /** The worker serves at this address. It repeats the message as its heartbeat. */
     record Serving(String address) implements PipeMessage {}
 
+    /** The node's answer to each heartbeat. */
+    record News(Map<String, String> values) implements PipeMessage {}
+
     private WorkerMain() {}
 
     /** Runs the {@link Worker} that the node names. Takes no arguments. */
     public static void main(String[] arguments) {
         Pipe node = Pipe.toNode();
+        CompletableFuture<Worker> serving = new CompletableFuture<>();
         try {
             node.read(message -> {
                 if (message instanceof Start start) {
-                    new Thread(() -> serve(start, node), "worker-main").start();
+                    new Thread(() -> serve(start, node, serving), "worker-main").start();
+                } else if (message instanceof News news) {
+                    serving.join().hear(news.values());
                 }
             });
         } finally {
@@ -32,7 +38,7 @@ public final class WorkerMain {
         }
     }
 
-    private static void serve(Start start, Pipe node) {
+    private static void serve(Start start, Pipe node, CompletableFuture<Worker> serving) {
         byte[] heartbeat;
         try {
             Worker worker = Class.forName(start.workerClass())
@@ -41,6 +47,7 @@ public final class WorkerMain {
                     .newInstance();
             heartbeat = Pipe.encode(new Serving(worker.start(start.settings())));
             Runtime.getRuntime().addShutdownHook(new Thread(worker::stop, "worker-stop"));
+            serving.complete(worker);
         } catch (Exception | LinkageError e) {
             node.write(Pipe.encode(new PipeMessage.StartFailed(e.toString())));
             exit(1);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile CompletableFuture<String> address = new CompletableFuture<>();
     private volatile Health health = Health.ready();
+    private volatile Supplier<Map<String, String>> news = Map::of;
     private @Nullable ChildJvm child;
     private boolean used;
 
@@ -62,6 +64,11 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
             Threads.daemon("ottla-" + name, this::supervise).start();
         }
         return address.copy();
+    }
+
+    /** Sets what the worker {@linkplain Worker#hear hears} every second. The supplier must not block. */
+    public void keepTelling(Supplier<Map<String, String>> source) {
+        news = source;
     }
 
     @Override
@@ -115,6 +122,7 @@ public final class WorkerProcess implements HealthCheck, AutoCloseable {
             if (message instanceof WorkerMain.Serving serving) {
                 health = Health.ready();
                 ready.complete(serving.address());
+                pipe.send(new WorkerMain.News(news.get()));
             }
         });
         child.pipe().send(start);

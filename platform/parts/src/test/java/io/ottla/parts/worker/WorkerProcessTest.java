@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.web.health.Health;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -46,6 +47,22 @@ class WorkerProcessTest {
         }
     }
 
+    /** Creates the folder that its node names. */
+    public static final class Hearing implements Worker {
+        @Override
+        public String start(Map<String, String> settings) {
+            return Long.toString(ProcessHandle.current().pid());
+        }
+
+        @Override
+        public void hear(Map<String, String> news) {
+            news.values().forEach(name -> new File(name).mkdir());
+        }
+
+        @Override
+        public void stop() {}
+    }
+
     /** Never finishes its start. */
     public static final class Stuck implements Worker {
         @Override
@@ -85,6 +102,22 @@ class WorkerProcessTest {
     void aWorkerForgetsTheAddressesOfBrokersAsSoonAsItsNode() {
         try (WorkerProcess worker = worker(Caching.class)) {
             assertThat(address(worker)).isEqualTo("2 1");
+        }
+    }
+
+    @Test
+    void aRestartedWorkerHearsTheNewsAgain() throws IOException {
+        Path heard = folder.resolve("heard");
+        try (WorkerProcess worker = worker(Hearing.class)) {
+            worker.keepTelling(() -> Map.of("folder", heard.toString()));
+            ProcessHandle first = process(worker);
+            await().atMost(SOON).until(() -> Files.exists(heard));
+
+            first.destroyForcibly();
+            first.onExit().join();
+            Files.delete(heard);
+
+            await().atMost(SOON).untilAsserted(() -> assertThat(heard).exists());
         }
     }
 
