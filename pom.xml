@@ -24,6 +24,7 @@
     <module>platform/text</module>
     <module>platform/limits</module>
     <module>platform/keys</module>
+    <module>platform/balance</module>
     <module>storage</module>
     <module>actors</module>
     <module>coordinators</module>
@@ -144,6 +145,11 @@
       <dependency>
         <groupId>io.ottla</groupId>
         <artifactId>text</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>balance</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>balance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>limits</artifactId>
     </dependency>
     <dependency>

@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>balance</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>clients</artifactId>
     </dependency>
   </dependencies>

@@ -20,7 +20,7 @@ class DependencyTest {
             .should()
             .dependOnClassesThat()
             .haveNameMatching(
-                    "io[.]ottla[.](?!(console|http|registry|records|schemas|parts|admin|clients|web|text|limits)[.]).*");
+                    "io[.]ottla[.](?!(console|http|registry|records|schemas|parts|admin|balance|clients|web|text|limits)[.]).*");
 
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()

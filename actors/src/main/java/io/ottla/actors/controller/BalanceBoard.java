@@ -6,6 +6,7 @@ import akka.actor.typed.ExtensionId;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
+import io.ottla.balance.BalanceStatus;
 import java.util.Optional;
 
 /** What a node knows of the balancer without asking. One for each actor system. Thread-safe. */

@@ -9,6 +9,7 @@ import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.balance.BalanceStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

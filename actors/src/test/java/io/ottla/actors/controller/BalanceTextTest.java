@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.remote.Cbor;
 import io.ottla.actors.remote.ControlMessage;
+import io.ottla.balance.BalanceStatus;
+import io.ottla.balance.BalanceText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

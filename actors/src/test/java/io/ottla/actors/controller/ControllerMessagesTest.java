@@ -17,6 +17,7 @@ import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.balance.BalanceStatus;
 import io.ottla.storage.EpochStart;
 import java.util.Arrays;
 import java.util.List;

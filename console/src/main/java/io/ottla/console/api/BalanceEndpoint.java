@@ -1,14 +1,13 @@
 package io.ottla.console.api;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.admin.balance.BalanceOrders;
-import io.ottla.console.monitor.ConsoleJson;
+import io.ottla.balance.BalanceStatus;
+import io.ottla.balance.BalanceText;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Right;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -32,31 +31,22 @@ record BalanceEndpoint(Backend backend) {
     }
 
     private JsonNode plan(Call call) {
-        return backend.withAdmin(call, admin -> status(new BalanceOrders(admin)));
+        return backend.withAdmin(call, admin -> BalanceText.tree(new BalanceOrders(admin).status()));
     }
 
-    private JsonNode order(Call call, BiConsumer<BalanceOrders, String> inMode) {
+    private JsonNode order(Call call, BiConsumer<BalanceOrders, BalanceStatus> order) {
         return backend.withAdmin(call, admin -> {
             BalanceOrders orders = new BalanceOrders(admin);
-            inMode.accept(orders, status(orders).path("mode").asText());
-            return status(orders);
+            order.accept(orders, orders.status());
+            return BalanceText.tree(orders.status());
         });
     }
 
-    private static void execute(BalanceOrders orders, String mode) {
+    private static void execute(BalanceOrders orders, BalanceStatus present) {
         try {
-            orders.execute(mode);
+            orders.execute(present);
         } catch (BalanceOrders.Off off) {
             throw HttpError.of(409, String.valueOf(off.getMessage()));
-        }
-    }
-
-    private static JsonNode status(BalanceOrders orders) {
-        try {
-            return ConsoleJson.MAPPER.readTree(
-                    String.join("", orders.statusPieces().values()));
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

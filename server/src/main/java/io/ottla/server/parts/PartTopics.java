@@ -10,6 +10,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.balance.BalanceOrder;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import java.time.Duration;
@@ -125,7 +126,8 @@ final class PartTopics implements AutoCloseable {
         if (names.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        var order = new Controller.ConfigChange(BalanceRun.PLACE, Map.of(BalanceRun.UNPIN, Optional.of(names)));
+        var order =
+                new Controller.ConfigChange(BalanceRun.PLACE, Map.of(BalanceOrder.UNPIN.label(), Optional.of(names)));
         return Feature.OTTLA_VERSION.level(broker.metadata().image()) < Mover.LEVEL
                 ? CompletableFuture.completedFuture(null)
                 : broker.controller().alterConfigs(List.of(order), false, TIMEOUT);

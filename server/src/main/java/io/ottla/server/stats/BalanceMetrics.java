@@ -1,9 +1,9 @@
 package io.ottla.server.stats;
 
 import io.ottla.actors.controller.BalanceBoard;
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.controller.state.balance.PauseReason;
+import io.ottla.balance.BalanceStatus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;

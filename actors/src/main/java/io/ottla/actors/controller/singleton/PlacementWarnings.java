@@ -1,11 +1,11 @@
 package io.ottla.actors.controller.singleton;
 
 import io.ottla.actors.controller.BalanceBoard;
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
+import io.ottla.balance.BalanceStatus;
 import java.util.function.Consumer;
 
 /** Warns of repairs and decommissions that wait for an operator. Only the controller's node finds any. */

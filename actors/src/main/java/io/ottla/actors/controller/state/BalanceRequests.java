@@ -15,6 +15,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.balance.BalanceOrder;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,23 +56,20 @@ final class BalanceRequests {
         }
     }
 
-    private List<MetadataEvent> events(MetadataImage image, String order, String argument) {
-        BalanceRun run = BalanceRun.of(image);
-        if (order.equals(BalanceRun.CANCEL)) {
-            return new BalanceRun(false, Set.of(), Set.of(), run.orderedAt()).storedIn(image);
-        }
-        if (order.equals(BalanceRun.UNCORDON)) {
-            return uncordon(image, directory(image, argument));
-        }
-        if (Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+    private List<MetadataEvent> events(MetadataImage image, String name, String argument) {
+        BalanceOrder order = BalanceOrder.named(name)
+                .orElseThrow(() -> invalid("The balancer knows no such order; use 'ottla cluster balance'."));
+        boolean undoes = order == BalanceOrder.CANCEL || order == BalanceOrder.UNCORDON;
+        if (!undoes && Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
             throw invalid("The balancer's " + BalanceRun.LEVEL_TOO_LOW + ".");
         }
+        BalanceRun run = BalanceRun.of(image);
         return switch (order) {
-            case BalanceRun.EXECUTE ->
-                new BalanceRun(true, run.started(), run.draining(), image.sequenceNr()).storedIn(image);
-            case BalanceRun.DRAIN -> drain(image, run, directory(image, argument));
-            case BalanceRun.UNPIN -> unpin(image, argument);
-            default -> throw invalid("The balancer knows no such order; use 'ottla cluster balance'.");
+            case EXECUTE -> new BalanceRun(true, run.started(), run.draining(), image.sequenceNr()).storedIn(image);
+            case CANCEL -> new BalanceRun(false, Set.of(), Set.of(), run.orderedAt()).storedIn(image);
+            case DRAIN -> drain(image, run, directory(image, argument));
+            case UNCORDON -> uncordon(image, directory(image, argument));
+            case UNPIN -> unpin(image, argument);
         };
     }
 

@@ -1,12 +1,13 @@
 package io.ottla.actors.controller.state;
 
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Balancer;
 import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.controller.state.balance.Round;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.Set;
 /** The planner of one controller over brokers that report no disks, so that only repairs move replicas. */
 public final class Healer {
     private static final BalanceSettings OFF =
-            new BalanceSettings(BalanceSettings.Mode.OFF, 0, 1, 1, 0, 80, 70, List.of(), false, 0);
+            new BalanceSettings(BalanceMode.OFF, 0, 1, 1, 0, 80, 70, List.of(), false, 0);
 
     private final Balancer balancer = new Balancer();
     private final long healAfterMs;

@@ -13,7 +13,6 @@ import static io.ottla.actors.simulation.balance.BalanceRule.R13_NO_REPAIR_FILLS
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
-import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.controller.state.balance.Move;
@@ -22,6 +21,7 @@ import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.balance.BalanceOrder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,12 +59,12 @@ final class BalanceInvariants {
         placedByOperator.add(partition);
     }
 
-    void ordered(String order, String argument) {
-        if (order.equals(BalanceRun.UNPIN)) {
+    void ordered(BalanceOrder order, String argument) {
+        if (order == BalanceOrder.UNPIN) {
             List<String> named = List.of(argument.split(", "));
             placedByOperator.removeIf(partition -> named.contains(partition.topic())
                     || named.contains(partition.topic() + ":" + partition.partition()));
-        } else if (order.equals(BalanceRun.EXECUTE) || order.equals(BalanceRun.DRAIN)) {
+        } else if (order == BalanceOrder.EXECUTE || order == BalanceOrder.DRAIN) {
             changedAtMs.clear();
         }
     }

@@ -4,13 +4,13 @@ import static io.ottla.actors.simulation.balance.BalancedCluster.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.Controller.NewTopic;
-import io.ottla.actors.controller.state.balance.BalanceRun;
-import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.simulation.Seeds;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceOrder;
+import io.ottla.balance.BalanceStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,7 +82,7 @@ class BalanceSimulation {
         cluster.unreliability = 0;
         cluster.brokers.values().stream().filter(broker -> !broker.up).forEach(cluster::start);
         cluster.set(DrainedBrokers.SETTING, "");
-        cluster.set(BalanceSettings.MODE, "auto");
+        cluster.set(BalanceMode.SETTING, "auto");
         cluster.set("ottla.balance.cooldown.ms", 0);
         cluster.runUntilQuiet();
         cluster.votes.requireSpread();
@@ -127,9 +127,9 @@ class BalanceSimulation {
                 cluster.reassign(partition, target.subList(0, replicas));
             }
             case 9 -> createTopic(cluster);
-            case 10 -> cluster.order(BalanceRun.EXECUTE, "");
-            case 11 -> cluster.order(BalanceRun.UNPIN, partition.topic());
-            case 12 -> cluster.set(BalanceSettings.MODE, random.nextInt(3) == 0 ? "plan" : "auto");
+            case 10 -> cluster.order(BalanceOrder.EXECUTE, "");
+            case 11 -> cluster.order(BalanceOrder.UNPIN, partition.topic());
+            case 12 -> cluster.set(BalanceMode.SETTING, random.nextInt(3) == 0 ? "plan" : "auto");
             case 13 -> cluster.set(DrainedBrokers.SETTING, random.nextInt(3) == 0 ? "" : broker.id);
             case 14 ->
                 cluster.brokers.values().stream()
@@ -138,7 +138,7 @@ class BalanceSimulation {
             case 15 -> cluster.run(cluster.upBrokers().size() < cluster.brokers.size() ? 600 : 0);
             default -> {
                 if (random.nextInt(3) == 0) {
-                    cluster.order(BalanceRun.DRAIN, broker.id + ":" + disk.path);
+                    cluster.order(BalanceOrder.DRAIN, broker.id + ":" + disk.path);
                 }
             }
         }

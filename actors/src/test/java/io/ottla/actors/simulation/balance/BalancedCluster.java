@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.LoadReport;
@@ -31,6 +30,8 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.balance.BalanceOrder;
+import io.ottla.balance.BalanceStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -189,8 +190,8 @@ final class BalancedCluster {
         alter(new ConfigResource(ConfigResource.Type.BROKER, ""), name, value.toString());
     }
 
-    void order(String order, String argument) {
-        if (alter(BalanceRun.PLACE, order, argument).error() == Errors.NONE) {
+    void order(BalanceOrder order, String argument) {
+        if (alter(BalanceRun.PLACE, order.label(), argument).error() == Errors.NONE) {
             invariants.ordered(order, argument);
         }
     }

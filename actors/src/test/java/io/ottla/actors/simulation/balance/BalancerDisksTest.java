@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.balance.BalanceRun;
-import io.ottla.actors.controller.state.balance.BalanceSettings;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.PrimitiveIterator;
@@ -64,10 +65,10 @@ class BalancerDisksTest {
     void aDrainEmptiesAndCordonsTheDirectoryAndMovesNothingElse() {
         DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
         cluster.create("orders", 10, 1, 10 * GB);
-        cluster.join(2).set(BalanceSettings.MODE, "plan");
+        cluster.join(2).set(BalanceMode.SETTING, "plan");
         cluster.round();
 
-        cluster.order(BalanceRun.DRAIN, "1:/disk0/");
+        cluster.order(BalanceOrder.DRAIN, "1:/disk0/");
         cluster.runUntil(() -> cluster.round().draining().isEmpty());
 
         assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(0.0, 70.0);
@@ -84,7 +85,7 @@ class BalancerDisksTest {
         broker.disks.get(0).failed = wholeDisk;
         broker.replicas.values().forEach(replica -> replica.offline = true);
 
-        cluster.order(BalanceRun.DRAIN, "1:/disk0");
+        cluster.order(BalanceOrder.DRAIN, "1:/disk0");
 
         assertThat(cluster.round().moves()).isEmpty();
         assertThat(cluster.status.unmet()).singleElement().asString().contains("drain", cause);
@@ -97,7 +98,7 @@ class BalancerDisksTest {
         broker.replicas.values().forEach(replica -> replica.movingTo = broker.disks.get(1));
         cluster.round();
 
-        cluster.order(BalanceRun.DRAIN, "1:/disk1");
+        cluster.order(BalanceOrder.DRAIN, "1:/disk1");
         cluster.runUntil(() -> cluster.round().draining().isEmpty());
         cluster.run(30);
 
@@ -108,15 +109,15 @@ class BalancerDisksTest {
     void aNewControllerShowsAndCancelsMovesWithinABrokerAndTheCordonCanBeLifted() {
         DiskBroker broker = cluster.join(1, null, 100 * GB, 100 * GB);
         cluster.create("orders", 1, 1, 50 * GB);
-        cluster.set(BalanceSettings.MODE, "plan");
+        cluster.set(BalanceMode.SETTING, "plan");
         cluster.round();
-        cluster.order(BalanceRun.DRAIN, "1:/disk0");
+        cluster.order(BalanceOrder.DRAIN, "1:/disk0");
         cluster.run(5);
 
         cluster.changeController();
         assertThat(cluster.round().runningMoves()).isEqualTo(1);
-        cluster.order(BalanceRun.CANCEL, "");
-        cluster.order(BalanceRun.UNCORDON, "1:/disk0");
+        cluster.order(BalanceOrder.CANCEL, "");
+        cluster.order(BalanceOrder.UNCORDON, "1:/disk0");
         cluster.runUntilQuiet();
 
         assertThat(broker.disks).extracting(DiskBroker.Disk::percent).containsExactly(50.0, 0.0);
@@ -128,7 +129,8 @@ class BalancerDisksTest {
         cluster.join(1, null, GB, GB).disks.get(0).holdsJournal = true;
         cluster.round();
 
-        assertThat(cluster.alter(BalanceRun.PLACE, BalanceRun.DRAIN, "1:/disk0").message())
+        assertThat(cluster.alter(BalanceRun.PLACE, BalanceOrder.DRAIN.label(), "1:/disk0")
+                        .message())
                 .contains("quorum", "--data");
     }
 }

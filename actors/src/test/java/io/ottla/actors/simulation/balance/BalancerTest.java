@@ -7,12 +7,13 @@ import io.ottla.actors.config.Cordon;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
-import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.controller.state.balance.Move;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Mover;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,12 +54,12 @@ class BalancerTest {
     void aClusterThatGrowsFromOneToFiveSpreadsReplicasAndLeaders() {
         cluster.join(1);
         cluster.create("orders", 100, -1, 1_000);
-        cluster.set(BalanceSettings.MODE, "off");
+        cluster.set(BalanceMode.SETTING, "off");
         cluster.join(2).run(5);
         cluster.join(3).runUntilQuiet();
         assertThat(cluster.leaders().values()).as("by healing alone").containsOnly(33, 34);
 
-        cluster.set(BalanceSettings.MODE, "auto");
+        cluster.set(BalanceMode.SETTING, "auto");
         cluster.join(4).runUntilQuiet();
         cluster.join(5).runUntilQuiet();
 
@@ -70,7 +71,7 @@ class BalancerTest {
     @ValueSource(ints = {1, 2, 3})
     void healingSpreadsLeadersAtEveryLevel(int level) {
         BalancedCluster old = new BalancedCluster(1, level, Set.of()).join(1);
-        old.set(BalanceSettings.MODE, "off");
+        old.set(BalanceMode.SETTING, "off");
         old.create("orders", 10, -1, 1_000);
         old.join(2, 3).runUntilQuiet();
         assertThat(old.leaders().values()).containsOnly(3, 4);
@@ -155,14 +156,15 @@ class BalancerTest {
         upgraded.join(4).runUntilQuiet();
         assertThat(upgraded.status.plannedMoves()).isGreaterThanOrEqualTo(9);
         assertThat(upgraded.status.paused().reason()).isEqualTo("level");
-        assertThat(upgraded.alter(BalanceRun.PLACE, BalanceRun.EXECUTE, "").message())
+        assertThat(upgraded.alter(BalanceRun.PLACE, BalanceOrder.EXECUTE.label(), "")
+                        .message())
                 .contains("ottla cluster level --raise");
 
         upgraded.raiseLevel();
         upgraded.runUntilQuiet();
         assertThat(upgraded.status.mode()).isEqualTo("plan");
         assertThat(upgraded.begun).isEmpty();
-        upgraded.order(BalanceRun.EXECUTE, "");
+        upgraded.order(BalanceOrder.EXECUTE, "");
         upgraded.runUntil(() -> !upgraded.round().executing());
 
         assertThat(upgraded.replicas().values()).containsOnly(9);
@@ -172,8 +174,8 @@ class BalancerTest {
     @Test
     void aNewControllerFinishesTheRun() {
         threeThenFour();
-        cluster.set(BalanceSettings.MODE, "plan");
-        cluster.order(BalanceRun.EXECUTE, "");
+        cluster.set(BalanceMode.SETTING, "plan");
+        cluster.order(BalanceOrder.EXECUTE, "");
         cluster.runUntil(() -> cluster.replicas().get(4) >= 28);
 
         cluster.changeController();
@@ -196,7 +198,7 @@ class BalancerTest {
             case "dies" -> cluster.stop(target);
             case "fills" -> target.disks.get(0).otherBytes = 9_000 * GB;
             case "is decommissioned" -> cluster.set(DrainedBrokers.SETTING, 4);
-            default -> cluster.set(BalanceSettings.MODE, "plan");
+            default -> cluster.set(BalanceMode.SETTING, "plan");
         }
         cluster.runUntilQuiet();
 
@@ -226,12 +228,12 @@ class BalancerTest {
         assertThat(cluster.status.pinnedPartitions()).isEqualTo(12);
         assertThat(cluster.status.unmet().get(0).message()).contains("keeps 12 replicas", "pinned");
 
-        cluster.order(BalanceRun.UNPIN, "orders:3, orders:4");
+        cluster.order(BalanceOrder.UNPIN, "orders:3, orders:4");
         cluster.runUntilQuiet();
         assertThat(cluster.begun).isNotEmpty().allMatch(move -> move.partition() == 3 || move.partition() == 4);
 
-        cluster.order(BalanceRun.UNPIN, "orders");
-        cluster.order(BalanceRun.EXECUTE, "");
+        cluster.order(BalanceOrder.UNPIN, "orders");
+        cluster.order(BalanceOrder.EXECUTE, "");
         cluster.runUntilQuiet();
         assertThat(cluster.replicas().values()).containsOnly(6);
     }
@@ -340,7 +342,7 @@ class BalancerTest {
 
     @Test
     void newPartitionsPreferEmptyBrokersAndAvoidFullAndCordonedOnes() {
-        cluster.join(1, 2, 3).set(BalanceSettings.MODE, "off");
+        cluster.join(1, 2, 3).set(BalanceMode.SETTING, "off");
         cluster.create("old", 30, 1, 1_000);
         cluster.join(4).step();
         IntStream.range(0, 10).forEach(number -> cluster.create("new" + number, 1, 1, 1_000));
@@ -359,7 +361,7 @@ class BalancerTest {
 
     @Test
     void aDecommissionIsThrottledAndARepairIsNot() {
-        cluster.join(1, 2, 3, 4).set(BalanceSettings.MODE, "off");
+        cluster.join(1, 2, 3, 4).set(BalanceMode.SETTING, "off");
         cluster.create("orders", 8, 2, 50 * GB);
         cluster.set(DrainedBrokers.SETTING, 4);
         cluster.step();

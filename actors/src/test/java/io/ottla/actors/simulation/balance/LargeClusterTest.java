@@ -3,7 +3,6 @@ package io.ottla.actors.simulation.balance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.LoadReport;
 import io.ottla.actors.controller.LoadReport.DirectoryLoad;
 import io.ottla.actors.controller.LoadReport.ReplicaLoad;
@@ -16,6 +15,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.balance.BalanceStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.ottla.actors.simulation.balance;
 import static io.ottla.actors.simulation.balance.BalancedCluster.GB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.actors.controller.BalanceStatus.Decommission;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.DecommissionCheck;
@@ -12,6 +11,8 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus.Decommission;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,7 +30,7 @@ class RepairsTest {
     @ValueSource(strings = {"auto", "plan", "off"})
     void healingStopsAtTheUpperMarkAndSaysWhatDoesNotFit(String mode) {
         threeDisks();
-        cluster.set(BalanceSettings.MODE, mode);
+        cluster.set(BalanceMode.SETTING, mode);
         cluster.create("orders", 12, 2, 8_600_000_000L);
 
         cluster.stop(cluster.brokers.get(3));
@@ -117,7 +118,7 @@ class RepairsTest {
 
     @Test
     void aDecommissionBesideAFullDiskIsStuckAndNamesItsBroker() {
-        cluster.set(BalanceSettings.MODE, "plan");
+        cluster.set(BalanceMode.SETTING, "plan");
         fillTheThirdDisk();
         cluster.join(4);
 
@@ -169,7 +170,7 @@ class RepairsTest {
     void repairsSpreadBytesAsWellAsCounts() {
         cluster.join(1);
         IntStream.range(0, 24).forEach(topic -> cluster.create("t" + (10 + topic), 1, 1, topic % 3 == 0 ? GB : 0));
-        cluster.set(BalanceSettings.MODE, "off");
+        cluster.set(BalanceMode.SETTING, "off");
         cluster.join(2, 3, 4);
 
         assertThat(decommission("1").error()).isEqualTo(Errors.NONE);

@@ -3,10 +3,13 @@ package io.ottla.admin.balance;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.admin.Settings;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceOrder;
+import io.ottla.balance.BalanceStatus;
+import io.ottla.balance.BalanceText;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -15,7 +18,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 
 /** Gives the balancer orders, through its config resource. */
 public final class BalanceOrders {
-    private static final ConfigResource BALANCER = new ConfigResource(ConfigResource.Type.TOPIC, "/balance");
+    private static final ConfigResource BALANCER = new ConfigResource(ConfigResource.Type.TOPIC, BalanceOrder.RESOURCE);
 
     private final Admin admin;
 
@@ -33,58 +36,58 @@ public final class BalanceOrders {
         this.admin = admin;
     }
 
-    /** The balancer's status. Its entries, in the order of their names, are the pieces of one JSON document. */
-    public Map<String, String> statusPieces() {
-        SortedMap<String, String> pieces = new TreeMap<>();
+    /** The plan and its progress. */
+    public BalanceStatus status() {
+        Map<String, String> pieces = new HashMap<>();
         result(admin.describeConfigs(List.of(BALANCER)).all())
                 .values()
                 .forEach(config -> config.entries().forEach(entry -> pieces.put(entry.name(), entry.value())));
-        return pieces;
+        return BalanceText.read(pieces);
     }
 
     /** Runs the plan once. */
-    public void execute(String presentMode) {
-        requireOn(presentMode);
-        order("execute", "");
+    public void execute(BalanceStatus present) {
+        requireOn(present);
+        order(BalanceOrder.EXECUTE, "");
     }
 
     /** Cordons the log directory {@code BROKER:PATH}, and moves its replicas away. */
-    public void drain(String presentMode, String directory) {
-        requireOn(presentMode);
-        order("drain", directory);
+    public void drain(BalanceStatus present, String directory) {
+        requireOn(present);
+        order(BalanceOrder.DRAIN, directory);
     }
 
     /** Lets the log directory {@code BROKER:PATH} take replicas again. */
     public void uncordon(String directory) {
-        order("uncordon", directory);
+        order(BalanceOrder.UNCORDON, directory);
     }
 
     /** Lets the balancer move a list of {@code TOPIC} or {@code TOPIC:PARTITION}. */
     public void unpin(String partitions) {
-        order("unpin", partitions);
+        order(BalanceOrder.UNPIN, partitions);
     }
 
-    private static void requireOn(String mode) {
-        if (mode.equals("off")) {
+    private static void requireOn(BalanceStatus present) {
+        if (present.isIn(BalanceMode.OFF)) {
             throw new Off();
         }
     }
 
-    private void order(String order, String argument) {
-        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(order, argument), AlterConfigOp.OpType.SET);
+    private void order(BalanceOrder order, String argument) {
+        AlterConfigOp change = new AlterConfigOp(new ConfigEntry(order.label(), argument), AlterConfigOp.OpType.SET);
         result(admin.incrementalAlterConfigs(Map.of(BALANCER, List.of(change))).all());
     }
 
-    /** Sets the mode to auto, plan or off. */
-    public void setMode(String mode) {
-        Settings.ofCluster(admin).set(Map.of("ottla.balance.mode", mode));
+    /** Sets the mode for the whole cluster. */
+    public void setMode(BalanceMode mode) {
+        Settings.ofCluster(admin).set(Map.of(BalanceMode.SETTING, mode.label()));
     }
 
     /** Takes the running moves back. In the mode auto they would begin again, so that mode becomes plan first. */
-    public void cancel(String presentMode) {
-        if (presentMode.equals("auto")) {
-            setMode("plan");
+    public void cancel(BalanceStatus present) {
+        if (present.isIn(BalanceMode.AUTO)) {
+            setMode(BalanceMode.PLAN);
         }
-        order("cancel", "");
+        order(BalanceOrder.CANCEL, "");
     }
 }

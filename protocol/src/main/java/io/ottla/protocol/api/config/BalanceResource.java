@@ -1,8 +1,8 @@
 package io.ottla.protocol.api.config;
 
 import io.ottla.actors.config.alter.AlterationResult;
-import io.ottla.actors.controller.BalanceText;
 import io.ottla.actors.controller.Controller.BalanceDescribed;
+import io.ottla.balance.BalanceText;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.Deadlines;
 import io.ottla.protocol.api.LaterReply;

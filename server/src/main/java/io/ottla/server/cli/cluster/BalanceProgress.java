@@ -1,6 +1,6 @@
 package io.ottla.server.cli.cluster;
 
-import io.ottla.actors.controller.BalanceStatus;
+import io.ottla.balance.BalanceStatus;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.Words;
 import org.jspecify.annotations.Nullable;

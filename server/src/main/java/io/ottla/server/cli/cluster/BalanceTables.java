@@ -1,7 +1,7 @@
 package io.ottla.server.cli.cluster;
 
-import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.BalanceStatus.BrokerShare;
+import io.ottla.balance.BalanceStatus;
+import io.ottla.balance.BalanceStatus.BrokerShare;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
 import java.io.PrintStream;

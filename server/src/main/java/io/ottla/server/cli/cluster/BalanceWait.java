@@ -1,11 +1,11 @@
 package io.ottla.server.cli.cluster;
 
 import io.ottla.actors.config.Cordon;
-import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.controller.state.balance.DirectoryName;
 import io.ottla.actors.controller.state.balance.Goal;
 import io.ottla.actors.controller.state.balance.PauseReason;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
@@ -46,8 +46,8 @@ record BalanceWait(ClusterBalance balance, ClusterOptions cluster, Console conso
     }
 
     private static void requireKept(BalanceStatus promise, BalanceStatus after) {
-        if (after.mode().equals(Mode.OFF.label())
-                || (after.mode().equals(Mode.PLAN.label()) && (BalanceTables.left(after) > 0 || !isComplete(after)))) {
+        if (after.isIn(BalanceMode.OFF)
+                || (after.isIn(BalanceMode.PLAN) && (BalanceTables.left(after) > 0 || !isComplete(after)))) {
             throw new CommandFailure("the run was stopped before its end");
         }
         for (BalanceStatus.Unmet goal : after.unmet()) {
@@ -99,7 +99,7 @@ record BalanceWait(ClusterBalance balance, ClusterOptions cluster, Console conso
     }
 
     private void requireProgress(BalanceStatus status, DirectoryName directory) {
-        if (status.mode().equals(Mode.OFF.label())) {
+        if (status.isIn(BalanceMode.OFF)) {
             throw new CommandFailure("the balancer was turned off; the drain goes on when it is turned on");
         }
         String drain = Goal.DRAIN.label();

@@ -1,13 +1,12 @@
 package io.ottla.server.cli.cluster;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.Cordon;
-import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.BalanceText;
 import io.ottla.actors.controller.state.balance.DirectoryName;
 import io.ottla.admin.balance.BalanceOrders;
+import io.ottla.balance.BalanceStatus;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -52,8 +51,8 @@ public final class ClusterBalance {
     /** The same, with one attempt. */
     BalanceStatus describe() {
         try {
-            return BalanceText.read(orders.statusPieces());
-        } catch (JsonProcessingException unreadable) {
+            return orders.status();
+        } catch (UncheckedIOException unreadable) {
             throw new CommandFailure("cannot read the balancer's plan; use the cluster's version of ottla", unreadable);
         }
     }

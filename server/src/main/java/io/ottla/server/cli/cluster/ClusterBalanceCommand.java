@@ -1,10 +1,10 @@
 package io.ottla.server.cli.cluster;
 
-import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.controller.state.balance.DirectoryName;
 import io.ottla.actors.controller.state.balance.PauseReason;
 import io.ottla.admin.balance.BalanceOrders;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -94,12 +94,12 @@ final class ClusterBalanceCommand implements Callable<Integer> {
         if (timeoutSeconds < 0) {
             throw new UsageError("--timeout must not be negative");
         }
-        Optional<Mode> mode = Optional.ofNullable(action.mode).map(ClusterBalanceCommand::mode);
+        Optional<BalanceMode> mode = Optional.ofNullable(action.mode).map(ClusterBalanceCommand::mode);
         try (Admin admin = cluster.admin()) {
             ClusterBalance balance = new ClusterBalance(admin);
             // Nothing is changed in a cluster that cannot show its plan.
             BalanceStatus before = balance.status();
-            mode.map(Mode::label).ifPresent(balance.orders()::setMode);
+            mode.ifPresent(balance.orders()::setMode);
             BalanceStatus status = act(balance, before);
             output.print(console.out(), status, out -> print(out, status));
         } catch (BalanceOrders.Off off) {
@@ -114,8 +114,8 @@ final class ClusterBalanceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private static Mode mode(String text) {
-        return Stream.of(Mode.values())
+    private static BalanceMode mode(String text) {
+        return Stream.of(BalanceMode.values())
                 .filter(mode -> mode.label().equalsIgnoreCase(text))
                 .findAny()
                 .orElseThrow(() -> new UsageError("--mode must be auto, plan or off"));
@@ -142,18 +142,18 @@ final class ClusterBalanceCommand implements Callable<Integer> {
         BalanceWait wait = new BalanceWait(balance, cluster, console, timeoutSeconds);
         String directory = action.drain;
         if (directory == null) {
-            balance.orders().execute(before.mode());
+            balance.orders().execute(before);
             return timeoutSeconds == 0 ? balance.status() : wait.forRun(before);
         }
-        balance.orders().drain(before.mode(), directory);
+        balance.orders().drain(before, directory);
         return timeoutSeconds == 0
                 ? balance.status()
                 : wait.forDrain(DirectoryName.parse(directory).orElseThrow());
     }
 
     private BalanceStatus cancel(ClusterBalance balance, BalanceStatus before) {
-        balance.orders().cancel(before.mode());
-        if (before.mode().equals(Mode.AUTO.label())) {
+        balance.orders().cancel(before);
+        if (before.isIn(BalanceMode.AUTO)) {
             console.err()
                     .println("the mode is plan now; to balance automatically again, run: "
                             + cluster.command("cluster", "balance", "--mode", "auto"));
@@ -180,7 +180,7 @@ final class ClusterBalanceCommand implements Callable<Integer> {
     private void print(PrintStream out, BalanceStatus status) {
         BalanceTables.print(out, status);
         boolean waits = status.paused() == null
-                ? status.mode().equals(Mode.PLAN.label())
+                ? status.isIn(BalanceMode.PLAN)
                 : status.paused().reason().equals(PauseReason.SETTLING.label());
         if (waits && status.plannedMoves() > 0 && !status.executing()) {
             out.println("To run the plan now: " + cluster.command("cluster", "balance", "--execute"));

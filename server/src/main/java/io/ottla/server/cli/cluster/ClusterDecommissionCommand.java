@@ -1,7 +1,7 @@
 package io.ottla.server.cli.cluster;
 
-import io.ottla.actors.controller.BalanceStatus.Decommission;
 import io.ottla.actors.metadata.BrokerlessListing;
+import io.ottla.balance.BalanceStatus.Decommission;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;

@@ -1,9 +1,10 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,27 +24,14 @@ import java.util.stream.Stream;
  */
 public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName> draining, long orderedAt) {
     /** Where it is stored, and the resource through which clients describe and order a run. */
-    public static final ConfigResource PLACE = ConfigResource.topic("/balance");
-
-    /** The order to run the plan once. */
-    public static final String EXECUTE = "execute";
-
-    /** The order to end the run. */
-    public static final String CANCEL = "cancel";
-
-    /** The order to empty the directory {@code BROKER:PATH}. */
-    public static final String DRAIN = "drain";
-
-    /** The order to lift the cordon of the directory {@code BROKER:PATH}, which also ends its drain. */
-    public static final String UNCORDON = "uncordon";
-
-    /** The order to unpin a list of {@code TOPIC} or {@code TOPIC:PARTITION}. */
-    public static final String UNPIN = "unpin";
+    public static final ConfigResource PLACE = ConfigResource.topic(BalanceOrder.RESOURCE);
 
     /** Why a cluster below level 3 only plans, and the way out. */
     public static final String LEVEL_TOO_LOW =
             "moves need level 3 of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
 
+    private static final String EXECUTE = "execute";
+    private static final String DRAIN = "drain";
     private static final String STARTED = "started";
     private static final String ORDERED_AT = "ordered.at";
     private static final String DEFAULT_MODE = "default.mode";
@@ -77,11 +65,11 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
 
     /** Marks a cluster that begins at level 3. All its placements by hand are pinned, so the balancer may move the others. */
     public static MetadataEvent ofNewCluster() {
-        return new MetadataEvent.ConfigChanged(PLACE, DEFAULT_MODE, Optional.of(Mode.AUTO.label()));
+        return new MetadataEvent.ConfigChanged(PLACE, DEFAULT_MODE, Optional.of(BalanceMode.AUTO.label()));
     }
 
-    static Mode defaultMode(MetadataImage image) {
-        return image.config(PLACE).containsKey(DEFAULT_MODE) ? Mode.AUTO : Mode.PLAN;
+    static BalanceMode defaultMode(MetadataImage image) {
+        return image.config(PLACE).containsKey(DEFAULT_MODE) ? BalanceMode.AUTO : BalanceMode.PLAN;
     }
 
     /** Whether the plan is being run, by an operator's order or because a goal has begun. */

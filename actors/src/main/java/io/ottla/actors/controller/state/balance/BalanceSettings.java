@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state.balance;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.balance.BalanceMode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.Map;
  * @param healAfterMs {@code ottla.self.heal.after.ms}
  */
 public record BalanceSettings(
-        Mode mode,
+        BalanceMode mode,
         long settleMs,
         int movesPerBroker,
         long bytesPerSecond,
@@ -30,29 +31,11 @@ public record BalanceSettings(
         List<String> excludedTopics,
         boolean electsLeaders,
         long healAfterMs) {
-    /** The setting that holds the {@link Mode}. */
-    public static final String MODE = "ottla.balance.mode";
-
     /** The setting that limits the copying of the balancer and of decommissions. */
     public static final String BYTES_PER_SECOND = "ottla.balance.bytes.per.second";
 
     /** The setting above which a directory counts as full. */
     public static final String HIGH_PERCENT = "ottla.balance.disk.high.percent";
-
-    /** What the balancer does by itself. */
-    public enum Mode {
-        /** Nothing. */
-        OFF,
-        /** It plans, and moves only when an operator says so. */
-        PLAN,
-        /** It plans and moves. */
-        AUTO;
-
-        /** The value of the setting. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
 
     public BalanceSettings {
         lowPercent = Math.min(lowPercent, highPercent);
@@ -64,8 +47,8 @@ public record BalanceSettings(
         BrokerSettings now =
                 started.withDynamic(image.config(new ConfigResource(ConfigResource.Type.BROKER, "")), Map.of());
         return new BalanceSettings(
-                now.findString(MODE)
-                        .map(mode -> Mode.valueOf(mode.toUpperCase(Locale.ROOT)))
+                now.findString(BalanceMode.SETTING)
+                        .map(mode -> BalanceMode.valueOf(mode.toUpperCase(Locale.ROOT)))
                         .orElse(BalanceRun.defaultMode(image)),
                 now.getLong("ottla.balance.settle.ms"),
                 now.getInt("ottla.balance.moves.per.broker"),

@@ -1,6 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus;
+import io.ottla.balance.BalanceStatus;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus.Pause;
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus.Pause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,8 +18,8 @@ final class Pauses {
 
     /** What holds back every move. */
     static Optional<Pause> ofAll(MetadataImage image, BalanceSettings settings) {
-        if (settings.mode() == Mode.OFF) {
-            return Optional.of(PauseReason.OFF.because(BalanceSettings.MODE + " is off"));
+        if (settings.mode() == BalanceMode.OFF) {
+            return Optional.of(PauseReason.OFF.because(BalanceMode.SETTING + " is off"));
         }
         return Feature.OTTLA_VERSION.level(image) < Mover.LEVEL
                 ? Optional.of(PauseReason.LEVEL.because(BalanceRun.LEVEL_TOO_LOW))

@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.balance.BalanceStatus;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus.Decommission;
 import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.balance.BalanceStatus.Decommission;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus;
 import io.ottla.actors.controller.BrokerLink;
+import io.ottla.balance.BalanceStatus;
 import java.util.List;
 import java.util.Map;
 

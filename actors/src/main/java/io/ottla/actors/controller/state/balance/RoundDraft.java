@@ -1,8 +1,8 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus.Pause;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
-import io.ottla.actors.controller.state.balance.BalanceSettings.Mode;
+import io.ottla.balance.BalanceMode;
+import io.ottla.balance.BalanceStatus.Pause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +50,7 @@ final class RoundDraft {
         RepairStatus repaired = new RepairStatus(cluster, repairs, memory.absences, memory.votes);
         Plan plan = new Plan(cluster, memory.movedAtMs.keySet());
         repaired.unmet().forEach(why -> plan.cannotMeet(Goal.REPAIR, why));
-        if (settings.mode() != Mode.OFF) {
+        if (settings.mode() != BalanceMode.OFF) {
             balance(plan);
         }
         // A cancelled move changes the cluster that the plan assumed.
@@ -60,7 +60,7 @@ final class RoundDraft {
         List<Move> written = starting.stream()
                 .filter(move -> move.kind() != Move.Kind.DIRECTORY)
                 .toList();
-        Optional<Pause> pause = stopped.filter(off -> settings.mode() == Mode.OFF)
+        Optional<Pause> pause = stopped.filter(off -> settings.mode() == BalanceMode.OFF)
                 .or(() -> incomplete)
                 .or(() -> stopped)
                 .or(() -> settling(plan));
@@ -91,7 +91,7 @@ final class RoundDraft {
 
     /** Whether the mode or an operator lets moves for this goal begin. */
     private boolean isWanted(Goal goal) {
-        return stopped.isEmpty() && (goal == Goal.DRAIN || run.executing() || settings.mode() == Mode.AUTO);
+        return stopped.isEmpty() && (goal == Goal.DRAIN || run.executing() || settings.mode() == BalanceMode.AUTO);
     }
 
     private void reviewRunningMoves() {

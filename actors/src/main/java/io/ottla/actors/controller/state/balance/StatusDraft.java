@@ -1,8 +1,8 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.BalanceStatus;
-import io.ottla.actors.controller.BalanceStatus.BrokerShare;
-import io.ottla.actors.controller.BalanceStatus.Pause;
+import io.ottla.balance.BalanceStatus;
+import io.ottla.balance.BalanceStatus.BrokerShare;
+import io.ottla.balance.BalanceStatus.Pause;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

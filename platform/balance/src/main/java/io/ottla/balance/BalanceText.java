@@ -1,8 +1,9 @@
-package io.ottla.actors.controller;
+package io.ottla.balance;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -39,8 +40,17 @@ public final class BalanceText {
         return entries;
     }
 
-    /** The status in these entries. */
-    public static BalanceStatus read(Map<String, String> entries) throws JsonProcessingException {
-        return MAPPER.readValue(String.join("", new TreeMap<>(entries).values()), BalanceStatus.class);
+    /** The status as a document with these names. */
+    public static JsonNode tree(BalanceStatus status) {
+        return MAPPER.valueToTree(status);
+    }
+
+    /** The status in these entries. Throws an {@link UncheckedIOException} if they hold none. */
+    public static BalanceStatus read(Map<String, String> entries) {
+        try {
+            return MAPPER.readValue(String.join("", new TreeMap<>(entries).values()), BalanceStatus.class);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -1,4 +1,4 @@
-package io.ottla.actors.controller;
+package io.ottla.balance;
 
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +36,11 @@ public record BalanceStatus(
 
     public BalanceStatus {
         decommissions = Objects.requireNonNullElse(decommissions, List.of());
+    }
+
+    /** Whether the balancer is in this mode. */
+    public boolean isIn(BalanceMode asked) {
+        return mode.equals(asked.label());
     }
 
     /**
