@@ -13,6 +13,10 @@
   <dependencies>
     <dependency>
       <groupId>io.ottla</groupId>
+      <artifactId>admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
       <artifactId>parts</artifactId>
     </dependency>
     <dependency>

@@ -2,7 +2,7 @@ package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 
-import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.tier.saved.StatePart;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
@@ -26,10 +25,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidMetadataException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
  * Commits saved offsets. An offset that a group has here already stays. Blocks.
@@ -60,7 +58,7 @@ record OffsetRestore(
                 restore(group, wanted);
             }
         } catch (KafkaException failure) {
-            boolean busy = failure instanceof UnknownMemberIdException || failure instanceof GroupNotEmptyException;
+            boolean busy = GroupPositions.hasMembers(failure);
             job.fail(
                     "group",
                     group.name(),
@@ -101,10 +99,7 @@ record OffsetRestore(
     }
 
     private void restore(StatePart.Group group, List<StatePart.Offset> wanted) {
-        Set<TopicPartition> present = new SavedGroups(admin, MetadataImage.EMPTY)
-                .ask(group.name(), group.share()).get().offsets().stream()
-                        .map(OffsetRestore::partition)
-                        .collect(Collectors.toSet());
+        Set<TopicPartition> present = present(group);
         List<StatePart.Offset> missing =
                 wanted.stream().filter(one -> !present.contains(partition(one))).toList();
         if (missing.size() < wanted.size()) {
@@ -131,22 +126,25 @@ record OffsetRestore(
                                 + capped(one)));
     }
 
+    private Set<TopicPartition> present(StatePart.Group group) {
+        try {
+            return GroupPositions.read(admin, group.name(), group.share())
+                    .offsets()
+                    .keySet();
+        } catch (GroupIdNotFoundException none) {
+            return Set.of();
+        }
+    }
+
     private long capped(StatePart.Offset saved) {
         return Math.min(saved.offset(), ends.getOrDefault(partition(saved), 0L));
     }
 
     /** The coordinator may learn of a new topic a moment later. */
     private void commit(StatePart.Group group, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
         for (int attempt = 1; ; attempt++) {
             try {
-                result(
-                        group.share()
-                                ? admin.alterShareGroupOffsets(group.name(), starts)
-                                        .all()
-                                : admin.alterConsumerGroupOffsets(group.name(), offsets)
-                                        .all());
+                result(GroupPositions.commit(admin, group.name(), group.share(), offsets));
                 return;
             } catch (InvalidMetadataException early) {
                 if (attempt == ATTEMPTS) {

@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
 import java.io.IOException;
@@ -13,15 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 
@@ -65,20 +62,14 @@ record SavedGroups(Admin admin, MetadataImage image) {
     }
 
     /** Sends the request. The supplier waits for its answer. */
-    Supplier<StatePart.Group> ask(String group, boolean share) {
-        KafkaFuture<List<StatePart.Offset>> offsets = share
-                ? admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
-                        .partitionsToOffsetInfo(group)
-                        .thenApply(found -> offsets(found, info -> new OffsetAndMetadata(info.startOffset())))
-                : admin.listConsumerGroupOffsets(group)
-                        .partitionsToOffsetAndMetadata()
-                        .thenApply(found -> offsets(found, offset -> offset));
+    private Supplier<StatePart.Group> ask(String group, boolean share) {
+        KafkaFuture<GroupPositions> asked = GroupPositions.ask(admin, group, share);
         return () -> {
             try {
                 return new StatePart.Group(
                         group,
                         share,
-                        result(offsets),
+                        offsets(result(asked)),
                         image.config(new ConfigResource(ConfigResource.Type.GROUP, group)));
             } catch (GroupIdNotFoundException deleted) {
                 return new StatePart.Group(group, share, List.of(), Map.of());
@@ -86,19 +77,15 @@ record SavedGroups(Admin admin, MetadataImage image) {
         };
     }
 
-    private <T> List<StatePart.Offset> offsets(Map<TopicPartition, T> found, Function<T, OffsetAndMetadata> read) {
+    private List<StatePart.Offset> offsets(GroupPositions found) {
         List<StatePart.Offset> offsets = new ArrayList<>();
-        found.forEach((partition, value) -> {
-            if (value != null) {
-                OffsetAndMetadata offset = read.apply(value);
-                offsets.add(new StatePart.Offset(
+        found.offsets()
+                .forEach((partition, offset) -> offsets.add(new StatePart.Offset(
                         partition.topic(),
                         image.topics().topic(partition.topic()).map(TopicImage::id),
                         partition.partition(),
                         offset.offset(),
-                        offset.metadata()));
-            }
-        });
+                        offset.metadata())));
         return offsets;
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.mirror.link.commands;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.clients.ClusterClients;
 import io.ottla.mirror.link.History;
 import io.ottla.mirror.link.LinkPart;
@@ -223,7 +224,7 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                     result(kinds.commit(admin, group, changes));
                 }
             } catch (KafkaException e) {
-                throw GroupKinds.hasMembers(e)
+                throw GroupPositions.hasMembers(e)
                         ? new KafkaException("group " + group + " has read past the cut: stop its consumers", e)
                         : e;
             }

@@ -2,6 +2,7 @@ package io.ottla.mirror.link.groups;
 
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.mirror.link.admin.Answers;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ final class GroupCommits {
 
     /** The commit of a group's changes has failed. */
     void failed(String group, KafkaException failure) {
-        if (GroupKinds.hasMembers(failure)) {
+        if (GroupPositions.hasMembers(failure)) {
             refused.put(group, new HashSet<>(requireNonNull(changes.get(group)).keySet()));
         } else {
             failures.put(group, failure);

@@ -1,5 +1,7 @@
 package io.ottla.mirror.link.groups;
 
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.PositionQuery;
 import io.ottla.clients.KafkaResults;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.LinkAdmin;
@@ -13,10 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
-import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupType;
@@ -24,8 +22,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
-import org.apache.kafka.common.errors.UnknownMemberIdException;
 
 /**
  * Reads and writes the offsets of groups of all kinds. A share group's start offset stands for a committed offset: all records before it
@@ -50,55 +46,40 @@ public record GroupKinds(Set<String> shares) {
     /** A cluster that does not serve share groups has no offsets of them. */
     public Answers<String, Map<TopicPartition, OffsetAndMetadata>> committed(
             LinkAdmin cluster, Collection<String> groups) {
-        return withStartOffsets(fetch(cluster, groups, new ListConsumerGroupOffsetsSpec(), false), cluster, groups);
+        var found = Answers.of(new PositionQuery(cluster.admin()).ask(consumers(groups), false));
+        return withStartOffsets(found, cluster, groups);
     }
 
-    /** The admin client leaves out a partition whose commit waits for a transaction marker. */
+    /** A group fails while a transaction commits one of these offsets. */
     Answers<String, Map<TopicPartition, OffsetAndMetadata>> stable(
             LinkAdmin cluster, Collection<String> groups, List<TopicPartition> partitions) {
-        var found = fetch(cluster, groups, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions), true);
-        found.values().forEach((group, offsets) -> {
-            if (!offsets.keySet().containsAll(partitions)) {
+        var found = Answers.of(new PositionQuery(cluster.admin()).stable(consumers(groups), partitions));
+        found.values().forEach((group, positions) -> {
+            if (!positions.named().containsAll(partitions)) {
                 found.failures().put(group, new KafkaException("an open transaction is committing them"));
             }
         });
         return withStartOffsets(found, cluster, groups);
     }
 
-    private Answers<String, Map<TopicPartition, OffsetAndMetadata>> fetch(
-            LinkAdmin cluster, Collection<String> groups, ListConsumerGroupOffsetsSpec spec, boolean requireStable) {
-        Map<String, ListConsumerGroupOffsetsSpec> request = new HashMap<>();
-        groups.stream().filter(group -> !shares.contains(group)).forEach(group -> request.put(group, spec));
-        Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> futures = new HashMap<>();
-        if (!request.isEmpty()) {
-            var listed = cluster.admin()
-                    .listConsumerGroupOffsets(
-                            request, new ListConsumerGroupOffsetsOptions().requireStable(requireStable));
-            request.keySet().forEach(group -> futures.put(group, listed.partitionsToOffsetAndMetadata(group)));
-        }
-        return Answers.of(futures);
+    private List<String> consumers(Collection<String> groups) {
+        return groups.stream().filter(group -> !shares.contains(group)).toList();
     }
 
     private Answers<String, Map<TopicPartition, OffsetAndMetadata>> withStartOffsets(
-            Answers<String, Map<TopicPartition, OffsetAndMetadata>> found,
-            LinkAdmin cluster,
-            Collection<String> groups) {
-        var listed = listShares(cluster, groups);
-        listed.values().forEach((group, offsets) -> found.values().put(group, starts(offsets)));
-        found.failures().putAll(listed.failures());
-        return found;
+            Answers<String, GroupPositions> ofConsumers, LinkAdmin cluster, Collection<String> groups) {
+        var all = new Answers<String, Map<TopicPartition, OffsetAndMetadata>>(new HashMap<>(), new HashMap<>());
+        for (var found : List.of(ofConsumers, listShares(cluster, groups))) {
+            found.values().forEach((group, positions) -> all.values().put(group, positions.offsets()));
+            all.failures().putAll(found.failures());
+        }
+        return all;
     }
 
-    private Answers<String, Map<TopicPartition, SharePartitionOffsetInfo>> listShares(
-            LinkAdmin cluster, Collection<String> groups) {
-        Map<String, ListShareGroupOffsetsSpec> request = new HashMap<>();
-        groups.stream().filter(shares::contains).forEach(group -> request.put(group, new ListShareGroupOffsetsSpec()));
-        Map<String, KafkaFuture<Map<TopicPartition, SharePartitionOffsetInfo>>> futures = new HashMap<>();
-        if (!request.isEmpty() && servesShareGroups(cluster)) {
-            var listed = cluster.admin().listShareGroupOffsets(request);
-            request.keySet().forEach(group -> futures.put(group, listed.partitionsToOffsetInfo(group)));
-        }
-        return Answers.of(futures);
+    private Answers<String, GroupPositions> listShares(LinkAdmin cluster, Collection<String> groups) {
+        List<String> queues = groups.stream().filter(shares::contains).toList();
+        boolean asks = !queues.isEmpty() && servesShareGroups(cluster);
+        return Answers.of(new PositionQuery(cluster.admin()).ask(asks ? queues : List.of(), true));
     }
 
     /** For each share group, those of these partitions in which it has no start offset although it works on their topics. */
@@ -106,11 +87,11 @@ public record GroupKinds(Set<String> shares) {
             LinkAdmin cluster, Collection<String> groups, List<TopicPartition> partitions) {
         Map<String, List<TopicPartition>> unstarted = new HashMap<>();
         listShares(cluster, groups).values().forEach((group, listed) -> {
-            Set<String> topics = topicsOf(Stream.of(listed.keySet()));
+            Set<String> topics = topicsOf(Stream.of(listed.named()));
             unstarted.put(
                     group,
                     partitions.stream()
-                            .filter(one -> topics.contains(one.topic()) && listed.get(one) == null)
+                            .filter(one -> topics.contains(one.topic()) && listed.offset(one) == null)
                             .toList());
         });
         unstarted.values().removeIf(List::isEmpty);
@@ -140,28 +121,8 @@ public record GroupKinds(Set<String> shares) {
         return level != null && level.maxVersionLevel() >= 1;
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> starts(Map<TopicPartition, SharePartitionOffsetInfo> listed) {
-        Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
-        listed.forEach((partition, info) -> {
-            if (info != null) {
-                starts.put(partition, new OffsetAndMetadata(info.startOffset()));
-            }
-        });
-        return starts;
-    }
-
     public KafkaFuture<Void> commit(Admin admin, String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        if (!shares.contains(group)) {
-            return admin.alterConsumerGroupOffsets(group, offsets).all();
-        }
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        offsets.forEach((partition, offset) -> starts.put(partition, offset.offset()));
-        return admin.alterShareGroupOffsets(group, starts).all();
-    }
-
-    /** Whether a commit has failed because the group has members. */
-    public static boolean hasMembers(KafkaException failure) {
-        return failure instanceof UnknownMemberIdException || failure instanceof GroupNotEmptyException;
+        return GroupPositions.commit(admin, group, shares.contains(group), offsets);
     }
 
     /** For each group that can be described, the topics that its members read. */
@@ -174,9 +135,9 @@ public record GroupKinds(Set<String> shares) {
                         group,
                         topicsOf(found.members().stream()
                                 .map(member -> member.assignment().topicPartitions()))));
-        List<String> others =
-                groups.stream().filter(group -> !shares.contains(group)).toList();
-        var consumers = Answers.of(admin.describeConsumerGroups(others).describedGroups());
+
+        var consumers =
+                Answers.of(admin.describeConsumerGroups(consumers(groups)).describedGroups());
         consumers
                 .values()
                 .forEach((group, found) -> topics.put(

@@ -5,22 +5,18 @@ import io.ottla.clients.KafkaResults;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListGroupsResult;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
@@ -39,30 +35,18 @@ public record GroupCommits(Map<String, GroupPositions> byGroup, boolean complete
         ListGroupsResult listed = admin.listGroups(new ListGroupsOptions().timeoutMs(TIMEOUT_MS));
         boolean complete = KafkaResults.result(listed.errors()).isEmpty() && Visibility.ofCluster(admin);
         // Naming the partitions would multiply them by the groups in the request and in the response.
-        Map<String, ListConsumerGroupOffsetsSpec> consumers = new HashMap<>();
-        Map<String, ListShareGroupOffsetsSpec> shared = new HashMap<>();
-        for (GroupListing group : KafkaResults.result(listed.valid())) {
-            if (group.type().equals(Optional.of(GroupType.SHARE))) {
-                shared.put(group.groupId(), new ListShareGroupOffsetsSpec());
-            } else {
-                consumers.put(group.groupId(), new ListConsumerGroupOffsetsSpec());
-            }
-        }
-        List<Supplier<GroupPositions>> answers = new ArrayList<>();
-        if (!consumers.isEmpty()) {
-            var asked = admin.listConsumerGroupOffsets(
-                    consumers, new ListConsumerGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
-            consumers.keySet().forEach(group -> answers.add(() -> GroupPositions.ofConsumers(group, asked)));
-        }
-        if (!shared.isEmpty()) {
-            var asked = admin.listShareGroupOffsets(shared, new ListShareGroupOffsetsOptions().timeoutMs(TIMEOUT_MS));
-            shared.keySet().forEach(group -> answers.add(() -> GroupPositions.ofShareGroup(group, asked)));
-        }
+        List<KafkaFuture<GroupPositions>> answers = new ArrayList<>();
+        KafkaResults.result(listed.valid()).stream()
+                .collect(Collectors.partitioningBy(
+                        group -> group.type().equals(Optional.of(GroupType.SHARE)),
+                        Collectors.mapping(GroupListing::groupId, Collectors.toList())))
+                .forEach((shared, groups) -> answers.addAll(
+                        new PositionQuery(admin, TIMEOUT_MS).ask(groups, shared).values()));
         Map<String, GroupPositions> byGroup = new TreeMap<>();
         Set<TopicPartition> chosen = Set.copyOf(partitions);
-        for (Supplier<GroupPositions> answer : answers) {
+        for (KafkaFuture<GroupPositions> answer : answers) {
             try {
-                GroupPositions positions = answer.get();
+                GroupPositions positions = KafkaResults.result(answer);
                 if (!Collections.disjoint(chosen, positions.offsets().keySet())) {
                     byGroup.put(positions.group(), positions);
                 }

@@ -1,18 +1,20 @@
 package io.ottla.admin.group;
 
 import io.ottla.clients.KafkaResults;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsResult;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,36 +22,36 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shared whether it is a share group
  * @param shareLags the records that a share group has not finished, as far as the partitions' leaders have told
+ * @param unset the partitions that the answer names without an offset
  */
 public record GroupPositions(
         String group,
         boolean shared,
         Map<TopicPartition, OffsetAndMetadata> offsets,
-        Map<TopicPartition, Long> shareLags) {
+        Map<TopicPartition, Long> shareLags,
+        Set<TopicPartition> unset) {
     /** Asks the cluster. A group that does not exist has no offsets. Blocks. */
     public static GroupPositions read(Admin admin, String group, boolean shared) {
+        return KafkaResults.result(ask(admin, group, shared));
+    }
+
+    /** The same without waiting. */
+    public static KafkaFuture<GroupPositions> ask(Admin admin, String group, boolean shared) {
+        return Objects.requireNonNull(
+                new PositionQuery(admin).ask(List.of(group), shared).get(group));
+    }
+
+    /** Sets offsets of a group, or start offsets of a share group. */
+    public static KafkaFuture<Void> commit(
+            Admin admin, String group, boolean shared, Map<TopicPartition, OffsetAndMetadata> offsets) {
         return shared
-                ? ofShareGroup(group, admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec())))
-                : ofConsumers(group, admin.listConsumerGroupOffsets(group));
+                ? admin.alterShareGroupOffsets(group, numbers(offsets)).all()
+                : admin.alterConsumerGroupOffsets(group, offsets).all();
     }
 
-    static GroupPositions ofConsumers(String group, ListConsumerGroupOffsetsResult asked) {
-        Map<TopicPartition, OffsetAndMetadata> offsets =
-                new HashMap<>(KafkaResults.result(asked.partitionsToOffsetAndMetadata(group)));
-        offsets.values().removeIf(Objects::isNull);
-        return new GroupPositions(group, false, offsets, Map.of());
-    }
-
-    static GroupPositions ofShareGroup(String group, ListShareGroupOffsetsResult asked) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        Map<TopicPartition, Long> lags = new HashMap<>();
-        KafkaResults.result(asked.partitionsToOffsetInfo(group)).forEach((partition, info) -> {
-            if (info != null && info.startOffset() >= 0) {
-                offsets.put(partition, new OffsetAndMetadata(info.startOffset()));
-                info.lag().ifPresent(lag -> lags.put(partition, lag));
-            }
-        });
-        return new GroupPositions(group, true, offsets, lags);
+    /** Whether a commit has failed because the group has members. */
+    public static boolean hasMembers(KafkaException failure) {
+        return failure instanceof UnknownMemberIdException || failure instanceof GroupNotEmptyException;
     }
 
     /** The group's offset in a partition; null if it has none. */
@@ -58,8 +60,19 @@ public record GroupPositions(
         return found == null ? null : Long.valueOf(found.offset());
     }
 
+    /** The partitions that the answer names, with or without an offset. */
+    public Set<TopicPartition> named() {
+        Set<TopicPartition> named = new HashSet<>(unset);
+        named.addAll(offsets.keySet());
+        return named;
+    }
+
     /** The offsets without their metadata. */
     public Map<TopicPartition, Long> numbers() {
+        return numbers(offsets);
+    }
+
+    private static Map<TopicPartition, Long> numbers(Map<TopicPartition, OffsetAndMetadata> offsets) {
         return offsets.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().offset()));
@@ -81,7 +94,7 @@ public record GroupPositions(
             return;
         }
         if (!set.isEmpty()) {
-            KafkaResults.result(admin.alterConsumerGroupOffsets(group, set).all());
+            KafkaResults.result(commit(admin, group, false, set));
         }
         if (!deleted.isEmpty()) {
             KafkaResults.result(admin.deleteConsumerGroupOffsets(group, deleted).all());
@@ -112,9 +125,7 @@ public record GroupPositions(
                     admin.deleteShareGroupOffsets(group, topics(existing)).all());
         }
         if (!set.isEmpty()) {
-            Map<TopicPartition, Long> starts = new HashMap<>();
-            set.forEach((partition, offset) -> starts.put(partition, offset.offset()));
-            KafkaResults.result(admin.alterShareGroupOffsets(group, starts).all());
+            KafkaResults.result(commit(admin, group, true, set));
         }
     }
 
