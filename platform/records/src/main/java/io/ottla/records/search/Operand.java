@@ -25,6 +25,9 @@ final class Operand {
     private static final Pattern WITH_COMMA = Pattern.compile("[-+]?[\\d.]+,[\\d.,]+");
     private static final Pattern OTHER_FIGURES = Pattern.compile("[-+]?\\d[-\\d.,/_ ']*|\\d{4}-\\d\\d-\\d\\d.*");
 
+    /** Options read these as times. As text they would give a wrong order. */
+    private static final Pattern AGE_OR_EPOCH = Pattern.compile("\\d+(ms|min|[smhdwSHDW])|@\\d+");
+
     private static final double FEWEST_MILLIS = 1e10;
     private static final double MOST_MILLIS = 2.535e14;
 
@@ -44,6 +47,11 @@ final class Operand {
         this.quoted = quoted;
         number = quoted ? Optional.empty() : number(text);
         time = time(text);
+        if (ordered && !quoted && AGE_OR_EPOCH.matcher(text).matches()) {
+            throw new UnfitData(
+                    "a condition takes no age and no @, so '" + text
+                            + "' is no time here; write one such as 2026-12-26 10:15 or plain epoch milliseconds, or put text in quotes");
+        }
         if (!quoted
                 && number.isEmpty()
                 && time.isEmpty()

@@ -130,6 +130,18 @@ class RecordFilterTest {
         assertThatThrownBy(() -> filter(null, null, where)).hasMessageContaining("is no number");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2h", "15min", "7D", "@1798562578189"})
+    void refusesAnAgeOrAnEpochMarkOnlyInAnOrder(String value) {
+        assertThatThrownBy(() -> filter(null, null, "at > " + value))
+                .hasMessageContainingAll(value, "a condition takes no age and no @");
+        for (String asText : List.of("at = " + value, "at >= '" + value + "'")) {
+            assertThat(filter(null, null, asText)
+                            .test(TestRecords.record("t", null, TestRecords.bytes("{\"at\":\"" + value + "\"}"))))
+                    .isTrue();
+        }
+    }
+
     @Test
     void namesAFieldThatNoRecordHad() {
         RecordFilter filter = filter(null, null, "items.prcie = 3");
