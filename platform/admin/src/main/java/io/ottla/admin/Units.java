@@ -56,14 +56,28 @@ public final class Units {
         }
         Long step = MILLIS_BY_SUFFIX.get(name.substring(name.lastIndexOf('.') + 1));
         if (step != null) {
-            // A capital M could mean months.
-            Long unit = MILLIS.get(amount.group(2));
-            if (unit == null) {
-                throw new InvalidChoiceException(name + " takes a time in ms, s, min, h, d or w, not '" + value + "'");
-            }
-            return Long.toString(whole(name, amount, unit, step));
+            return Long.toString(time(name, value, step));
         }
         return OF_BYTES.matcher(name).matches() ? Long.toString(bytes(name, value)) : value;
+    }
+
+    /** A time in whole seconds. A number without a unit is seconds. {@code name} is for the message of a refusal. */
+    public static long seconds(String name, String value) {
+        try {
+            return Long.parseLong(value);
+        } catch (NumberFormatException notPlain) {
+            return time(name, value, 1_000);
+        }
+    }
+
+    private static long time(String name, String value, long stepMs) {
+        Matcher amount = AMOUNT.matcher(value.strip());
+        // A capital M could mean months.
+        Long unit = amount.matches() ? MILLIS.get(amount.group(2)) : null;
+        if (unit == null) {
+            throw new InvalidChoiceException(name + " takes a time in ms, s, min, h, d or w, not '" + value + "'");
+        }
+        return whole(name, amount, unit, stepMs);
     }
 
     /** The length of a unit of time, such as {@code h}. Its case matters. */

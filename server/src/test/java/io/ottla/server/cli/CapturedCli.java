@@ -7,7 +7,9 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /** A command line whose streams a test can look at. */
 public final class CapturedCli {
@@ -43,13 +45,28 @@ public final class CapturedCli {
         return execute(true, typed, line.split(" "));
     }
 
+    /** Parses space-separated arguments, runs nothing, and returns the value of the last option. */
+    Object lastOption(String line) {
+        String[] arguments = line.split(" ");
+        List<CommandLine> commands =
+                cli(false, "", arguments).root().parseArgs(arguments).asCommandLineList();
+        return commands.get(commands.size() - 1)
+                .getCommandSpec()
+                .findOption(arguments[arguments.length - 2])
+                .getValue();
+    }
+
     private int execute(boolean atTerminal, String typed, String... arguments) {
+        return cli(atTerminal, typed, arguments).execute(arguments);
+    }
+
+    private OttlaCli cli(boolean atTerminal, String typed, String... arguments) {
         Console console = new Console(
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 atTerminal);
-        return new OttlaCli(console, arguments.length == 0 ? "" : arguments[0]).execute(arguments);
+        return new OttlaCli(console, arguments.length == 0 ? "" : arguments[0]);
     }
 
     String out() {

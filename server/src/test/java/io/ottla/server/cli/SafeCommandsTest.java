@@ -1,7 +1,9 @@
 package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
@@ -9,21 +11,33 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands choose one cluster, ask before they destroy, and say what they leave out. */
 class SafeCommandsTest {
+    private static final String DOUBTFUL_SEARCH = " --where at>2026-01-01~or~prcie=1";
+    private static final List<String> DOUBTS = List.of(
+            "ottla: No record that was read has value.prcie.",
+            "ottla: 1 record could not be decoded, and may match after all",
+            "ottla: in 1 record a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
+
     @TempDir
     static Path folder;
 
@@ -101,7 +115,7 @@ class SafeCommandsTest {
     }
 
     @Test
-    void aNameCannotForgeLines() {
+    void aNameCannotForgeLines() throws IOException {
         cluster.run(0, "topic create forged");
         cluster.run(
                 0,
@@ -111,11 +125,19 @@ class SafeCommandsTest {
         assertThat(cluster.run(0, "group list").out())
                 .contains("a\\u001b[2K\\u000ab")
                 .doesNotContain("\033");
+        cluster.run(0, "produce forged --file " + cluster.file("unread"));
+        assertThat(refused(
+                        "topic delete-records forged --all -b " + cluster.node().kafka()))
+                .contains("Groups that have not read all of them: a?[2K?b (1).\nType forged to go on: ")
+                .doesNotContain("\033");
     }
 
     @Test
     void aTopicSettingWithoutEffectIsNamed() {
         assertThat(cluster.run(0, "topic create idle --config preallocate=true --config retention.ms=1d")
+                        .err())
+                .isEqualTo("warning: preallocate has no effect in Ottla. Segment files grow as they are written.\n");
+        assertThat(cluster.run(0, "topic alter idle --config preallocate=false --config segment.ms=1d")
                         .err())
                 .isEqualTo("warning: preallocate has no effect in Ottla. Segment files grow as they are written.\n");
     }
@@ -279,5 +301,183 @@ class SafeCommandsTest {
 
         assertThat(cluster.run(0, "tail headed --from 1 --json").out())
                 .contains("[" + kept + ",{\"key\":\"b\",\"value\":\"c\"}]");
+    }
+
+    @Test
+    void theVariableChoosesAProfileUnlessAnOptionDoes() throws Exception {
+        String brokers = " -b " + cluster.node().kafka();
+        CapturedCli.run(0, "profile add inherited" + brokers);
+        CapturedCli.run(0, "profile add typed" + brokers);
+        String command = "topic delete absent --if-exists" + brokers;
+        Map<String, String> both = Map.of(
+                "OTTLA_PROFILE",
+                "inherited",
+                "OTTLA_CLIENT_CONFIG",
+                cluster.file("").toString());
+
+        assertThat(inNewProcess(0, Map.of("OTTLA_PROFILE", "inherited"), command))
+                .contains("The cluster is inherited, at");
+        assertThat(inNewProcess(0, both, command + " --profile typed")).contains("The cluster is typed, at");
+        assertThat(inNewProcess(2, both, command)).contains("both OTTLA_PROFILE and OTTLA_CLIENT_CONFIG are set");
+    }
+
+    @Test
+    void aSchemaIsDeletedForGoodOnlyAfterItsNameAndCluster() throws Exception {
+        Node node = cluster.node();
+        CapturedCli.run(0, "profile add web -b " + node.kafka() + " --url " + node.httpUrl());
+        cluster.run(0, "schema register doomed " + cluster.file("\"int\""));
+        String named = "The cluster is web, at " + node.httpUrl() + ".\n";
+
+        assertThat(CapturedCli.run(0, "schema delete doomed --profile web").err())
+                .isEqualTo(named);
+        assertThat(refused("schema delete doomed --permanent --profile web"))
+                .startsWith(named)
+                .contains("can no longer be decoded");
+        assertThat(cluster.http("GET", "/subjects?deleted=true", "").toString()).contains("doomed");
+        assertThat(new CapturedCli().answering("doomed\n", "schema delete doomed --permanent --profile web"))
+                .isZero();
+        assertThat(cluster.http("GET", "/subjects?deleted=true", "").toString()).doesNotContain("doomed");
+    }
+
+    @Test
+    void aTopicThatOttlaNeedsIsNamedToPeopleAndScripts() {
+        cluster.run(0, "topic create old-configs-placement");
+
+        assertThat(refused("topic delete _schemas -b " + cluster.node().kafka()))
+                .startsWith("Ottla needs _schemas. It holds all schemas.");
+        CapturedCli script = cluster.run(0, "topic delete old-configs-placement");
+        assertThat(script.err()).startsWith("Ottla needs old-configs-placement. It holds which node");
+        assertThat(script.out()).isEqualTo("deleted topic old-configs-placement\n");
+    }
+
+    @Test
+    void aSearchSaysWhatItMayHaveMissed() throws IOException {
+        produceDoubts("doubted");
+
+        assertThat(cluster.run(0, "tail doubted" + DOUBTFUL_SEARCH).err().lines())
+                .containsExactlyInAnyOrderElementsOf(DOUBTS);
+    }
+
+    @Test
+    void aFollowerSaysOnceWhatItMayHaveMissed() throws Exception {
+        String match = "{\"at\":\"2026-06-01\"}\n";
+        cluster.run(0, "topic create followed");
+        cluster.run(0, "produce followed --file " + cluster.file(match));
+        CapturedCli tail = new CapturedCli();
+        String command = "tail followed -f --from beginning -n 3" + DOUBTFUL_SEARCH + " -b "
+                + cluster.node().kafka() + " --url " + cluster.node().httpUrl();
+        var ended = CompletableFuture.supplyAsync(() -> tail.execute(Stream.of(command.split(" "))
+                .map(word -> word.replace('~', ' '))
+                .toArray(String[]::new)));
+
+        for (int round = 1; round <= 2; round++) {
+            String printed = match.repeat(round);
+            Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> tail.out().equals(printed));
+            produceDoubts("followed");
+            cluster.run(0, "produce followed --file " + cluster.file(match));
+        }
+
+        assertThat(ended.get(1, TimeUnit.MINUTES)).isZero();
+        // The hint depends on the record with which a poll ended.
+        assertThat(tail.err().replace("; one has at there", "").lines()).containsExactlyInAnyOrderElementsOf(DOUBTS);
+    }
+
+    @Test
+    void theConsoleCountsGuessedAndUnreadableMatches() throws Exception {
+        produceDoubts("counted");
+        cluster.run(0, "produce counted --value-as long --file " + cluster.file("1000\n2000"));
+
+        JsonNode found = cluster.http("GET", "/console/api/topics/counted/records?from=beginning&download=csv", "");
+
+        assertThat(Stream.of("matches", "guessed", "unreadable")
+                        .map(count -> found.path(count).asInt()))
+                .containsExactly(4, 2, 1);
+    }
+
+    @Test
+    void aSchemasOtherPartsGoToStandardError() throws Exception {
+        cluster.run(0, "schema register part " + cluster.file("{\"type\":\"fixed\",\"name\":\"P\",\"size\":1}"));
+        cluster.http("POST", "/subjects/whole/versions", """
+                {'schema':'[\\'null\\',\\'P\\']','references':[{'name':'P','subject':'part','version':1}],
+                 'metadata':{'properties':{'owner':'billing'}},
+                 'ruleSet':{'domainRules':[{'name':'positive','kind':'CONDITION','mode':'WRITE','type':'CEL','expr':'true'}]}}""");
+
+        CapturedCli shown = cluster.run(0, "schema show whole");
+
+        assertThat(shown.out()).isEqualTo("[\"null\",\"P\"]\n");
+        assertThat(shown.err().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("references: ").contains("\"subject\":\"part\""),
+                        line -> assertThat(line).startsWith("metadata: ").contains("\"owner\":\"billing\""),
+                        line -> assertThat(line).startsWith("ruleSet: ").contains("\"name\":\"positive\""));
+        assertThat(cluster.run(0, "schema show whole --json").err()).isEmpty();
+        assertThat(cluster.run(0, "schema show part").err()).isEmpty();
+    }
+
+    @Test
+    void aKeyIsEncodedWithTheChosenVersion() throws IOException {
+        cluster.run(0, "schema register keyed-key " + cluster.file("\"int\""));
+        cluster.run(0, "schema register keyed-key " + cluster.file("\"long\""));
+
+        cluster.run(0, "produce keyed --key-schema-version 1 --key-separator ; --file " + cluster.file("5;plain"));
+
+        JsonNode line = OnNode.JSON.readTree(
+                cluster.run(0, "tail keyed --json --decode").out());
+        assertThat(line.at("/decoding/key/version").asInt()).as("%s", line).isOne();
+        assertThat(line.path("value").asText()).isEqualTo("plain");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cluster balance --timeout",
+                "cluster decommission 9 --timeout",
+                "partition move t --timeout",
+                "mirror link promote l --wait"
+            })
+    void aWaitIsInSecondsOrHasAUnit(String command) {
+        Map.of("90", 90L, "0", 0L, "2m", 120L, "1.5h", 5_400L, "999999w", (long) Integer.MAX_VALUE)
+                .forEach((typed, seconds) -> assertThat(new CapturedCli().lastOption(command + " " + typed))
+                        .isEqualTo(seconds));
+        assertThatThrownBy(() -> new CapturedCli().lastOption(command + " 3M"))
+                .hasMessageContaining("ms, s, min, h, d or w, not '3M'");
+        assertThatThrownBy(() -> new CapturedCli().lastOption(command + " 500ms"))
+                .hasMessageContaining("whole number");
+    }
+
+    /** One record has a time in epoch seconds, and one has an unknown schema. */
+    private static void produceDoubts(String topic) throws IOException {
+        cluster.run(0, "produce " + topic + " --json --file " + cluster.file("""
+                {"value":"{\\"at\\":1798562578}"}
+                {"value":{"base64":"AAAPQj8C"}}"""));
+    }
+
+    /** What a command says to a person who answers no. */
+    private static String refused(String command) {
+        CapturedCli cli = new CapturedCli();
+        assertThat(cli.answering("no\n", command)).as(cli.err()).isOne();
+        assertThat(cli.err()).contains("nothing was changed");
+        return cli.err();
+    }
+
+    /** Only a new process can have other variables. */
+    private static String inNewProcess(int exitCode, Map<String, String> variables, String line) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dottla.config.home=" + folder,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        command.addAll(List.of(line.split(" ")));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("OTTLA_"));
+        builder.environment().putAll(variables);
+        Process process = builder.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(printed).isEqualTo(exitCode);
+        return printed;
     }
 }

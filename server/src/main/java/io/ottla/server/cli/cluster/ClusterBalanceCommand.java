@@ -8,6 +8,7 @@ import io.ottla.balance.BalanceStatus;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Seconds;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Words;
@@ -47,8 +48,10 @@ final class ClusterBalanceCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             defaultValue = "3600",
-            description = "How long to wait for the moves (default: ${DEFAULT-VALUE}). With 0, start them and return.")
+            description = "How long to wait for the moves (default: ${DEFAULT-VALUE}). With 0, start them and return."
+                    + Seconds.HELP)
     private long timeoutSeconds = 3600;
 
     /** At most one of these is given. */

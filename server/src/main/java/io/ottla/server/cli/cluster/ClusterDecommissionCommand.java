@@ -7,6 +7,7 @@ import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Confirmation;
+import io.ottla.server.cli.options.Seconds;
 import io.ottla.server.cli.output.Console;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,8 +57,9 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             defaultValue = "3600",
-            description = "How long to wait for its replicas to move (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for its replicas to move (default: ${DEFAULT-VALUE})." + Seconds.HELP)
     private long timeoutSeconds = 3600;
 
     ClusterDecommissionCommand(Console console) {

@@ -8,6 +8,7 @@ import io.ottla.parts.MirrorState;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.Seconds;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.JsonOutput;
 import java.io.PrintStream;
@@ -143,8 +144,10 @@ public final class LinkCommand extends CommandGroup {
                             names = "--wait",
                             defaultValue = "60",
                             paramLabel = "SECONDS",
-                            description = "How long to wait; 0 returns at once (default: ${DEFAULT-VALUE}).")
-                    int seconds,
+                            converter = Seconds.class,
+                            description =
+                                    "How long to wait; 0 returns at once (default: ${DEFAULT-VALUE})." + Seconds.HELP)
+                    long seconds,
             @Option(
                             names = "--skip-groups",
                             description =

@@ -8,6 +8,7 @@ import io.ottla.server.cli.cluster.ClusterBalance;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.options.Seconds;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
@@ -72,8 +73,10 @@ final class PartitionMoveCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             defaultValue = "3600",
-            description = "How long to wait (default: ${DEFAULT-VALUE}). With 0, start the moves and return.")
+            description =
+                    "How long to wait (default: ${DEFAULT-VALUE}). With 0, start the moves and return." + Seconds.HELP)
     private long timeoutSeconds = 3600;
 
     PartitionMoveCommand(Console console) {

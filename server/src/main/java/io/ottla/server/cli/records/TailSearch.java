@@ -10,9 +10,11 @@ import io.ottla.server.cli.output.Words;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
@@ -20,10 +22,25 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** Runs a search of {@code tail} in steps, and shows its progress on a terminal. */
-record TailSearch(Console console, RecordFilter filter) {
+final class TailSearch {
     private static final int STEP_RECORDS = 2_000;
     private static final Duration STEP = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final Console console;
+    private final RecordFilter filter;
+    private final Set<Doubt> remarked = EnumSet.noneOf(Doubt.class);
+
+    private enum Doubt {
+        ABSENT,
+        UNDECODED,
+        INCOMPARABLE
+    }
+
+    TailSearch(Console console, RecordFilter filter) {
+        this.console = console;
+        this.filter = filter;
+    }
 
     /** Returns whether the printer wants more. */
     boolean printAll(RangeReader reader, Map<TopicPartition, Range> ranges, RecordPrinter printer) {
@@ -41,7 +58,11 @@ record TailSearch(Console console, RecordFilter filter) {
     }
 
     List<ConsumerRecord<byte[], byte[]>> matches(Iterable<ConsumerRecord<byte[], byte[]>> records) {
-        return StreamSupport.stream(records.spliterator(), false).filter(filter).toList();
+        List<ConsumerRecord<byte[], byte[]>> matches = StreamSupport.stream(records.spliterator(), false)
+                .filter(filter)
+                .toList();
+        remarkDoubts();
+        return matches;
     }
 
     private boolean run(TopicSearch search, IntSupplier limit, Predicate<List<ConsumerRecord<byte[], byte[]>>> taker) {
@@ -63,19 +84,30 @@ record TailSearch(Console console, RecordFilter filter) {
             }
         }
         showProgress("");
-        filter.absentField().ifPresent(remark -> console.err().println("ottla: " + remark));
+        remarkDoubts();
+        return wantsMore;
+    }
+
+    /** Each kind is said once, or a follower would repeat it after every poll. */
+    private void remarkDoubts() {
+        filter.absentField().ifPresent(sentence -> remark(Doubt.ABSENT, sentence));
         if (filter.undecoded() > 0) {
-            console.err()
-                    .println("ottla: " + Words.count(filter.undecoded(), "record")
-                            + " could not be decoded, and may match after all");
+            remark(
+                    Doubt.UNDECODED,
+                    Words.count(filter.undecoded(), "record") + " could not be decoded, and may match after all");
         }
         if (filter.incomparable() > 0) {
-            console.err()
-                    .println(
-                            "ottla: in " + Words.count(filter.incomparable(), "record")
-                                    + " a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
+            remark(
+                    Doubt.INCOMPARABLE,
+                    "in " + Words.count(filter.incomparable(), "record")
+                            + " a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
         }
-        return wantsMore;
+    }
+
+    private void remark(Doubt doubt, String sentence) {
+        if (remarked.add(doubt)) {
+            console.err().println("ottla: " + sentence);
+        }
     }
 
     private void showProgress(String line) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -65,5 +66,23 @@ class OutputTest {
         printing.accept(out);
         out.flush();
         return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void textCannotControlATerminalAndBytesPassUnchanged() {
+        for (Function<OutputStream, PrintStream> stream : List.<Function<OutputStream, PrintStream>>of(
+                StandardOutput::new, target -> new TextOutput(target, true))) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            PrintStream out = stream.apply(bytes);
+
+            out.println("a\033[2K\tb");
+            out.print(List.of("\033[2K"));
+            out.printf("%s\n", "\033[2K");
+            out.writeBytes("\033[2K".getBytes(StandardCharsets.UTF_8));
+            out.flush();
+
+            assertThat(bytes.toString(StandardCharsets.UTF_8))
+                    .isEqualTo("a\\u001b[2K\tb\n[\\u001b[2K]\\u001b[2K\n\033[2K");
+        }
     }
 }
