@@ -20,14 +20,40 @@ function storage() {
 }
 
 process.env.TZ = 'America/St_Johns';
-const browser = { preact: {}, preactHooks: {}, location: { hash: '#/topic?name=a%3Fb&tab=' }, addEventListener() {} };
+const browser = {
+  preact: { h: (type, props, ...children) => ({ props, children }) },
+  preactHooks: { useState: (value) => [value], useEffect() {}, useLayoutEffect() {} },
+  location: { hash: '#/topic?name=a%3Fb&tab=', assign() {} },
+  addEventListener() {},
+};
 for (const [name, value] of Object.entries({ ...browser, localStorage: storage(), sessionStorage: storage() })) {
   Object.defineProperty(globalThis, name, { value });
 }
 const format = await load('core/format.js');
 const { changedUrl, route } = await load('core/router.js');
-const { path } = await load('core/api.js');
+const { path, session } = await load('core/api.js');
 const { parseConnector } = await load('pages/connectors/files.js');
+const { missed } = await load('pages/records/doubts.js');
+const { headersOf } = await load('pages/records/headers.js');
+const { produceAgain } = await load('pages/records/produce.js');
+const { changeCompatibility } = await load('pages/schemas/changes.js');
+const { createTopic } = await load('pages/topics/changes.js');
+const { Overlays } = await load('widgets/dialog.js');
+const { lossNotice } = await load('widgets/retention.js');
+
+const openDialog = () => Overlays()[0].props.change;
+const textOf = (view) => (view?.children ? view.children.flat().map(textOf).join('') : (view ?? ''));
+
+/** Answers GET from a table, where a number is a status. Returns the list of the other requests. */
+function serve(context, answers) {
+  const changes = [];
+  context.mock.method(globalThis, 'fetch', async (url, { method, body }) => {
+    if (method !== 'GET') changes.push([method, url, body].join(' ').trim());
+    const answer = method === 'GET' ? (answers[url] ?? 404) : {};
+    return typeof answer === 'number' ? Response.json({}, { status: answer }) : Response.json(answer);
+  });
+  return changes;
+}
 
 test('sizes, durations and counts get their units, and an unknown one is a dash', () => {
   assert.deepEqual([0, 1023, 1536, 2 ** 50, -1, null].map(format.formatBytes), ['0 B', '1023 B', '1.5 KiB', '1024 TiB', '–', '–']);
@@ -76,4 +102,66 @@ test('names keep their special characters in addresses', () => {
   assert.equal(changedUrl({ from: 'x&y' }), '#/topic?name=a%3Fb&from=x%26y');
   assert.equal(path`groups/${'a/b #1'}/lags`, 'groups/a%2Fb%20%231/lags');
   assert.equal(format.toBase64('Köln'), 'S8O2bG4=');
+});
+
+test('a search names each reason why it may have missed records', () => {
+  assert.deepEqual(missed({ held_back: 0, open_transactions: [], undecoded: 0, incomparable: 0 }), []);
+  assert.deepEqual(missed({ held_back: 1001, open_transactions: [0, 2], undecoded: 1, incomparable: 3 }), [
+    'An open transaction holds back 1,001 offsets of partition 0, 2.',
+    '1 record could not be decoded, and may match after all.',
+    '3 records had a field that cannot be compared. Beside a time, a number must be epoch milliseconds.',
+  ]);
+});
+
+test('a header that is kept or not shown goes by its index', () => {
+  const original = { header_count: 4, headers: [{ name: 'a' }, { name: 'b' }, { name: 'c' }] };
+  const values = { header0: '', headerText0: 'x', header1: 'removed', header2: 'text', headerText2: 'y', headers: 'd=z' };
+  assert.deepEqual(headersOf(values, original), [{ same: 0 }, { name: 'c', text: 'y' }, { same: 3 }, { name: 'd', text: 'z' }]);
+});
+
+test('a guessed key is not offered as text', () => {
+  const offered = (key) => {
+    produceAgain({ summary: { name: 't' } }, { key, headers: [] });
+    return [openDialog().initial.KeyFormat, openDialog().initial.Key];
+  };
+  assert.deepEqual(offered({ format: 'long', text: '5' }), ['long', '5']);
+  assert.deepEqual(offered({ format: 'long', text: '5', guess: 'It has eight bytes.' }), ['same', '']);
+});
+
+test("unsetting a subject's level keeps its other settings", async (context) => {
+  const changes = serve(context, {
+    'config/plain': { compatibilityLevel: 'NONE' },
+    'config/grouped': { compatibilityLevel: 'NONE', compatibilityGroup: 'major' },
+    'config?defaultToGlobal=true': { compatibilityLevel: 'FULL' },
+  });
+  for (const subject of ['plain', 'grouped']) {
+    changeCompatibility(subject, 'NONE');
+    await openDialog().run({ compatibility: '' });
+  }
+  assert.deepEqual(changes, ['DELETE config/plain', 'PUT config/grouped {"compatibility":"FULL"}']);
+});
+
+test("a new topic's setting without effect is named", async (context) => {
+  session.set({ cluster_id: 'c' });
+  serve(context, {
+    'console/api/topics/idle/settings': { warnings: ['preallocate has no effect in Ottla.'] },
+    'console/api/topics/plain/settings': { warnings: [] },
+    'console/api/topics/hidden/settings': 403,
+  });
+  const shown = async (name) => {
+    createTopic();
+    await openDialog().run({ name, more: 'preallocate=true' });
+    return textOf(openDialog().view);
+  };
+  assert.equal(await shown('idle'), 'preallocate has no effect in Ottla.');
+  assert.equal(await shown('plain'), '');
+  assert.equal(await shown('hidden'), '');
+  assert.match(await shown('unknown'), /cannot tell yet/);
+});
+
+test('a limit warns of a loss unless it is -1, also under its name for nodes', () => {
+  const loss = 'Records older than the new limit are deleted for good, in t.';
+  const warned = (name, value) => textOf(lossNotice(name, value, 't'));
+  assert.deepEqual([warned('retention.ms', '1h'), warned('log.retention.ms', undefined)], [loss, loss]);
+  assert.deepEqual([warned('retention.ms', ' -1'), warned('segment.ms', '1h')], ['', '']);
 });

@@ -1,6 +1,7 @@
 package io.ottla.console.api;
 
 import io.ottla.admin.InvalidChoiceException;
+import io.ottla.admin.Settings;
 import io.ottla.admin.Units;
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.admin.topic.TopicUse;
@@ -178,17 +179,19 @@ record TopicViews(Backend backend) {
                 call,
                 admin -> admin.describeConfigs(List.of(topic), new DescribeConfigsOptions().includeDocumentation(true))
                         .all());
-        return Map.of(
-                "data",
-                found.values().stream()
-                        .flatMap(config -> config.entries().stream())
-                        .map(TopicViews::setting)
-                        .sorted(Comparator.comparing(SettingRow::overridden)
-                                .reversed()
-                                .thenComparing(
-                                        row -> USUAL.contains(row.name()) ? USUAL.indexOf(row.name()) : USUAL.size())
-                                .thenComparing(SettingRow::name))
-                        .toList());
+        List<SettingRow> rows = found.values().stream()
+                .flatMap(config -> config.entries().stream())
+                .map(TopicViews::setting)
+                .sorted(Comparator.comparing(SettingRow::overridden)
+                        .reversed()
+                        .thenComparing(row -> USUAL.contains(row.name()) ? USUAL.indexOf(row.name()) : USUAL.size())
+                        .thenComparing(SettingRow::name))
+                .toList();
+        List<String> warnings = rows.stream()
+                .filter(SettingRow::overridden)
+                .flatMap(row -> Settings.withoutEffect(row.name(), row.documentation()).stream())
+                .toList();
+        return Map.of("data", rows, "warnings", warnings);
     }
 
     private static Map<String, String> plain(Call call) {

@@ -139,19 +139,22 @@ public final class Settings {
         }
         List<String> warnings = new ArrayList<>();
         for (Setting setting : names.isEmpty() ? List.<Setting>of() : visible()) {
-            if (names.contains(setting.name()) && setting.documentation().startsWith(NO_EFFECT)) {
-                warnings.add(setting.name()
-                        + setting.documentation()
-                                .lines()
-                                .findFirst()
-                                .orElseThrow()
-                                .substring("It".length()));
-            } else if (names.contains(setting.name()) && READ_AT_START.contains(setting.name())) {
-                warnings.add(setting.name()
-                        + " has no effect here. A node opens only the listeners of its file and its options.");
+            if (names.contains(setting.name())) {
+                withoutEffect(setting.name(), setting.documentation()).ifPresent(warnings::add);
             }
         }
         return warnings;
+    }
+
+    /** The same for one setting, by the documentation that a broker gave. Empty if it has an effect. */
+    public static Optional<String> withoutEffect(String name, String documentation) {
+        if (documentation.startsWith(NO_EFFECT)) {
+            return documentation.lines().findFirst().map(reason -> name + reason.substring("It".length()));
+        }
+        return READ_AT_START.contains(name)
+                ? Optional.of(
+                        name + " has no effect here. A node opens only the listeners of its file and its options.")
+                : Optional.empty();
     }
 
     private static String source(ConfigEntry.ConfigSource source) {

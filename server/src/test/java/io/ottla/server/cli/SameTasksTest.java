@@ -3,22 +3,29 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.admin.Settings;
+import io.ottla.admin.balance.Elections;
 import io.ottla.server.Node;
 import io.ottla.server.options.JoinOptions;
 import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,10 +41,8 @@ class SameTasksTest {
 
     @BeforeAll
     static void start() throws IOException {
-        cluster = new OnNode(Node.start(NodeOptions.dev(folder.resolve("node")).onFreePorts()), folder);
-        second = Node.start(NodeOptions.dev(folder.resolve("second"))
-                .onFreePorts()
-                .withSettings(Map.of("node.id", "2"))
+        cluster = new OnNode(Node.start(options("node", 1)), folder);
+        second = Node.start(options("second", 2)
                 .withJoin(JoinOptions.together(List.of(cluster.node().akka()))));
         Awaitility.await()
                 .atMost(Duration.ofMinutes(1))
@@ -53,7 +58,20 @@ class SameTasksTest {
                 0,
                 "group reset workers --share --topic orders --to-earliest --execute --undo-file "
                         + folder.resolve("workers"));
+        cluster.run(0, "topic create old-configs-placement --replication-factor 2");
+        cluster.run(0, "acl add --user bob --topic read --consumer --group read");
+        cluster.run(0, "user add bob --password-file " + cluster.file("a long password"));
+        cluster.run(0, "quota set --user bob producer_byte_rate=1MiB");
         open = cluster.openTransaction("orders");
+    }
+
+    private static NodeOptions options(String name, int id) {
+        return NodeOptions.dev(folder.resolve(name))
+                .onFreePorts()
+                .withSettings(Map.of(
+                        "node.id", Integer.toString(id),
+                        "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "super.users", "User:ANONYMOUS"));
     }
 
     @AfterAll
@@ -73,6 +91,11 @@ class SameTasksTest {
             group reset workers --all-topics --to-offset 1 --json | group/reset-plan?group=workers&to=offset&at=1 | | :/changes | partition committed_offset:from new_offset:to | delivered anew
             topic delete-records orders --before-offset 2 --dry-run --json | topics/orders/deletion-plan?before=offset&at=2 | | :/cuts | partition start before end | billing (1)
             partition move orders --replication-factor 1 --json | moves/plan | {'topic':'orders','factor':1} | :/moves | partition from to | min.insync.replicas=2
+            partition move old-configs-placement --replication-factor 1 --json | moves/plan | {'topic':'old-configs-placement','factor':1} | :/moves | partition from to | One copy is left. Its records are unavailable while its node is down, and lost with its disk. Ottla needs this topic. It holds
+            acl readers read --json | readers?topic=read | | :/data | principal allowed from except reason |
+            user list --json | users | | :/data | name mechanisms |
+            quota list --json | quotas | | :/data | entity quota value |
+            topic create idle --config preallocate=true --config segment.ms=1d | topics/idle/settings | | | | preallocate has no effect
             transaction list --json | transactions | | :/data | transactional_id state producer_id partitions |
             transaction hanging --all --json | transactions/open | | :/transactions | topic partition start_offset state |
             cluster balance --json | balance | | /brokers | id replicas replicas_after |
@@ -102,6 +125,68 @@ class SameTasksTest {
                 .containsExactlyElementsOf(warnings);
         assertThat(String.join(" ", warnings))
                 .matches(text -> warning == null ? text.isEmpty() : text.contains(warning));
+    }
+
+    /** Each front end changes the entry of its own name, and the lists must then be alike. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            acl add --user WHO --topic acl --producer | acls | {'user':'WHO','resource_type':'TOPIC','name':'acl','operation':'PRODUCER'} | acl list --user WHO --topic acl --json | WRITE
+            acl add --user WHO --group acl --prefixed --deny --host 10.0.0.1 --operation read | acls | {'user':'WHO','resource_type':'GROUP','name':'acl','prefixed':true,'deny':true,'host':'10.0.0.1','operation':'READ'} | acl list --user WHO --deny --json | PREFIXED
+            quota set --user WHO consumer_byte_rate=2KiB | quotas | {'entity':{'user':'WHO'},'quota':'consumer_byte_rate','value':'2KiB'} | quota list --user WHO --json | 2048
+            """)
+    void bothMakeTheSameChange(String command, String path, String body, String list, String result) throws Exception {
+        cluster.run(0, command.replace("WHO", "typed"));
+        cluster.http("POST", "/console/api/" + path, body.replace("WHO", "clicked"));
+
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(cluster.run(0, list.replace("WHO", "clicked"))
+                                .out()
+                                .replace("clicked", "typed"))
+                        .contains(result)
+                        .isEqualTo(cluster.run(0, list.replace("WHO", "typed")).out()));
+    }
+
+    @Test
+    void bothElectTheSameLeaders() throws Exception {
+        cluster.run(0, "topic create elected --partitions 2 --replication-factor 2");
+        cluster.run(0, "partition move elected --replicas 1,2 --execute");
+        cluster.run(0, "partition elect elected");
+
+        cluster.run(0, "partition move elected --partition 1 --replicas 2,1 --execute");
+        JsonNode printed = OnNode.JSON.readTree(
+                cluster.run(0, "partition elect elected --json").out());
+        cluster.run(0, "partition move elected --partition 1 --replicas 1,2 --execute");
+        JsonNode served = cluster.http("POST", "/console/api/elections", "{'topic':'elected'}");
+
+        assertThat(cells(printed, ":/outcomes", "topic partition", 0))
+                .containsExactly("\"elected\"", "1")
+                .isEqualTo(cells(served, ":/outcomes", "topic partition", 1));
+        assertThat(served.findValues("problem")).allMatch(JsonNode::isNull);
+    }
+
+    /** The pages have their own copies, because they warn while the user types. */
+    @Test
+    void thePagesWordALossAsTheCommandsDo() throws Exception {
+        Map<String, String> ofCommands = new HashMap<>();
+        cluster.http("GET", "/console/api/topics/orders/settings", "")
+                .findValuesAsText("name")
+                .forEach(name -> Settings.loss(name, "1").ifPresent(loss -> ofCommands.put(name, loss)));
+
+        assertThat(Pattern.compile("\\['(.+)', '(.+)'],")
+                        .matcher(script("widgets/retention.js"))
+                        .results()
+                        .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2) + " are deleted for good.")))
+                .isNotEmpty()
+                .isEqualTo(ofCommands);
+        assertThat(script("pages/cluster/elections.js").replaceAll("' \\+\\s+'", ""))
+                .contains(Elections.LOSS);
+    }
+
+    private static String script(String path) throws IOException {
+        try (InputStream in = SameTasksTest.class.getResourceAsStream("/io/ottla/console/static/" + path)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private static List<String> cells(JsonNode answer, String rows, String fields, int frontEnd) {

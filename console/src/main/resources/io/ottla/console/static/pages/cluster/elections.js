@@ -24,7 +24,8 @@ export function electUnclean(topic, partition) {
     title: `Force a leader for ${topic}-${partition}`,
     effect:
       'A replica that is not in sync becomes the leader. The records that it lacks are lost for good, even ' +
-      'acknowledged ones. Starting the last leader again loses nothing.',
+      'acknowledged ones. Only a replica that returns with them keeps them for a while, as a stray log. ' +
+      'Starting the last leader again instead loses nothing.',
     verb: 'Elect',
     danger: true,
     lost: topic,

@@ -3,7 +3,7 @@ import { parseSettings } from '../../core/format.js';
 import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
 import { notice } from '../../widgets/blocks.js';
-import { confirmChange } from '../../widgets/dialog.js';
+import { confirmChange, showResult } from '../../widgets/dialog.js';
 import { lossNotice } from '../../widgets/retention.js';
 
 const OPTIONAL_NUMBER = { type: 'number', min: 1, placeholder: 'Cluster default' };
@@ -17,6 +17,13 @@ const withoutUnit = async ({ name, value }) =>
   /^\s*\d[\d. ]*[a-z]+\s*$/i.test(value)
     ? request('GET', consoleApi('plain-setting', { name, value }))
     : { name, value };
+
+/** Names a topic's own settings that have no effect. The topic exists, so a failure here must not read as its creation's. */
+const idleSettings = (name) =>
+  request('GET', consoleApi(path`topics/${name}/settings`)).then(
+    ({ warnings }) => warnings,
+    ({ status }) => (status === 403 ? [] : ['The node cannot tell yet whether these settings have an effect.']),
+  );
 
 export function createTopic() {
   confirmChange({
@@ -58,7 +65,10 @@ export function createTopic() {
         replication_factor: Number(replicas) || undefined,
         configs: await Promise.all([...chosen, ...parseSettings(more)].map(withoutUnit)),
       });
-      navigate('topics', { name });
+      const warnings = more?.trim() ? await idleSettings(name) : [];
+      // Another page would close the dialog.
+      if (warnings.length) showResult(`The topic ${name} is created`, notice('warning', warnings.join(' ')));
+      else navigate('topics', { name });
     },
   });
 }
