@@ -2,10 +2,10 @@ package io.ottla.connect.convert;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.ottla.clients.Outages;
 import io.ottla.schemas.LruCache;
 import io.ottla.serdes.registry.RegistryException;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -25,12 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param <V> what the format's serializer takes
  */
 public abstract class RegistryConverter<S, V> implements Converter {
-    /**
-     * The error codes that blame a record's schema: it is unknown, incompatible, too large or invalid. A plain 404 comes from a server that
-     * is no registry, and 42205 from a registry that is read-only.
-     */
-    private static final Pattern ABOUT_A_SCHEMA = Pattern.compile("404\\d\\d|(409|413|422)(\\d\\d)?(?<!42205)");
-
     private final LruCache<Schema, S> translated = new LruCache<>(1000);
     private final Serializer<V> serializer;
     private final Deserializer<SchemaAndValue> deserializer;
@@ -120,7 +114,7 @@ public abstract class RegistryConverter<S, V> implements Converter {
 
     private static boolean isOutage(@Nullable Throwable error) {
         return error instanceof RegistryException refusal
-                ? !ABOUT_A_SCHEMA.matcher(Integer.toString(refusal.errorCode())).matches()
+                ? !Outages.isAboutASchema(Integer.toString(refusal.errorCode()))
                 : error != null && isOutage(error.getCause());
     }
 

@@ -116,6 +116,11 @@ public final class ConnectSettings {
         return external;
     }
 
+    /** How often a node looks for Kafka's workers. Without a worker file's topics, they would have to be given Ottla's group on purpose. */
+    long groupCheckMs() {
+        return isExternal() ? 2_000 : 30_000;
+    }
+
     /** Whether the settings name a cluster, which need not be the node's. */
     boolean isForeign() {
         return foreign;

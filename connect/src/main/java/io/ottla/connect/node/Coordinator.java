@@ -38,10 +38,7 @@ public final class Coordinator {
     static final int ROUND_MS = 250;
 
     private static final Logger log = LoggerFactory.getLogger(Coordinator.class);
-    private static final long GROUP_CHECK_MS = 2_000;
 
-    /** Without a worker file's topics, Kafka's workers would have to be given Ottla's group on purpose. */
-    private static final long OWN_GROUP_CHECK_MS = 30_000;
     /** A node that completes no round for this long stops its units. They probably run elsewhere. */
     private static final long ISOLATION_LIMIT_MS = 30_000;
 
@@ -100,7 +97,7 @@ public final class Coordinator {
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
         jobs.every(ROUND_MS / 2, "stalls", this::judge);
         jobs.every(ROUND_MS / 2, "status", this::publishStatus);
-        jobs.every(settings.isExternal() ? GROUP_CHECK_MS : OWN_GROUP_CHECK_MS, "take-over", () -> {
+        jobs.every(settings.groupCheckMs(), "take-over", () -> {
             internalTopics.checkKafkaWorkers();
             internalTopics.requireNoKafkaWorkers();
         });

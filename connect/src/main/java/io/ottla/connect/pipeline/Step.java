@@ -1,6 +1,7 @@
 package io.ottla.connect.pipeline;
 
 import io.ottla.clients.Backoff;
+import io.ottla.clients.Outages;
 import io.ottla.connect.convert.ServiceUnavailable;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.plugin.Loaded;
@@ -50,9 +51,17 @@ record Step<T>(TaskScope scope, RecordFailure.Stage stage, Loaded<T> plugin) {
                     backoff = new Backoff(FIRST_DELAY_MS, scope.connector().number("errors.retry.delay.max.ms"));
                     firstFailureMs = PluginTimer.nowMs();
                 }
-                backOff(e, backoff, PluginTimer.nowMs() - firstFailureMs);
+                backOff(named(e), backoff, PluginTimer.nowMs() - firstFailureMs);
             }
         }
+    }
+
+    /** A plugin's converter reports an outage of its registry as it reports a bad record. */
+    private Exception named(Exception error) {
+        boolean converts = stage != RecordFailure.Stage.TRANSFORMATION;
+        return converts && !(error instanceof ServiceUnavailable) && Outages.isOutage(error)
+                ? new ServiceUnavailable(error)
+                : error;
     }
 
     private void backOff(Exception error, Backoff backoff, long elapsedMs) {

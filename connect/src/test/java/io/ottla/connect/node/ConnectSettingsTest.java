@@ -19,6 +19,9 @@ class ConnectSettingsTest {
         AbstractConfig given = ConnectSettingGroup.GROUP.read(Map.of("ottla.connect.config", file.toString()));
         assertThat(new ConnectSettings(given, Map.of(), folder).topic("placement"))
                 .isEqualTo("old-placement");
+        assertThat(new ConnectSettings(given, Map.of(), folder).groupCheckMs()).isEqualTo(2_000);
+        assertThat(new ConnectSettings(ConnectSettingGroup.GROUP.read(Map.of()), Map.of(), folder).groupCheckMs())
+                .isEqualTo(30_000);
         Files.writeString(file, "rest.extension.classes=a.B");
         assertThatThrownBy(() -> new ConnectSettings(given, Map.of(), folder))
                 .hasMessageStartingWith("rest.extension.classes");

@@ -118,6 +118,12 @@ class PluginHostTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void anOutageOfTheRegistrySkipsNoRecord() {
+        config.putAll(Map.of("errors.tolerance", "all", "value.converter", CutOffConverter.class.getName()));
+        assertThat(run("disabled", "no registry")).isEmpty();
+    }
+
+    @Test
     void poisonRecordAbortsItsTransaction() {
         assertThat(run("enabled", "Tolerance exceeded")).isEmpty();
     }

@@ -259,6 +259,14 @@ class SinkTaskTest implements ClientFactory, TaskListener {
     }
 
     @Test
+    void anOutageOfTheRegistryIsNeverTolerated() {
+        config.put("value.converter", CutOffConverter.class.getName());
+        assertThatThrownBy(() -> run("'a'")).hasMessage("no registry");
+        assertThat(letters.history()).isEmpty();
+        assertThat(commits).isSubsetOf(0L);
+    }
+
+    @Test
     void offsetStaysBeforeARecordThatIsNotTolerated() {
         config.put("errors.tolerance", "none");
         assertThatThrownBy(() -> run("{", "'a'")).hasMessageContaining("Tolerance exceeded");

@@ -10,17 +10,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.integration.SmallClusters;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.storage.StringConverter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What flows copy and what their status says when something is wrong. */
 @Tag("system")
@@ -56,6 +66,35 @@ class FlowFaultsTest {
             flow.awaitProblem("skipped in big-0", "offset 1");
             flow.awaitCaughtUp("skipped in big-0");
             assertThat(flow.metric("skipped_records_total")).containsExactly(1.0);
+        }
+    }
+
+    /** Fails as a converter does whose registry is down. */
+    public static final class CutOffConverter extends StringConverter {
+        @Override
+        public byte[] fromConnectData(String topic, Schema schema, Object value) {
+            throw new DataException("no registry", new ConnectException("Connection refused"));
+        }
+    }
+
+    @Test
+    void anOutageOfAConvertersRegistryIsNotTolerated(@TempDir Path plugins) throws IOException {
+        String file = CutOffConverter.class.getName().replace('.', '/') + ".class";
+        try (var jar = new JarOutputStream(Files.newOutputStream(plugins.resolve("converter.jar")));
+                var bytes = CutOffConverter.class.getResourceAsStream("/" + file)) {
+            jar.putNextEntry(new JarEntry(file));
+            bytes.transferTo(jar);
+        }
+        EAST.create("outage", "a");
+        try (RunningFlow flow = new RunningFlow(
+                "outage",
+                EAST,
+                WEST,
+                "errors.tolerance=all",
+                "plugin.path=" + plugins,
+                "value.converter=" + CutOffConverter.class.getName())) {
+            flow.awaitStall("partition outage-0", "offset 0 cannot be copied");
+            assertThat(flow.status()).doesNotContainKey("skipped in outage-0");
         }
     }
 

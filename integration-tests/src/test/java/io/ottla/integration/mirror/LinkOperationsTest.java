@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.integration.SmallClusters;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -120,19 +121,33 @@ class LinkOperationsTest {
 
     @Test
     void aFirstCopySkipsWhatTheSourceDeletesAndSaysSo() {
-        EAST.create(
-                "first",
-                IntStream.range(0, 50).mapToObj(number -> "x".repeat(100_000)).toArray(String[]::new));
-        json(WEST.tryLink("first", EAST, "", Map.of("ottla.mirror.max.bytes.per.second", "100000")));
-        soon(() -> assertThat(WEST.latest("first").offset()).isPositive());
-
-        result(EAST.admin
-                .deleteRecords(Map.of(new TopicPartition("first", 0), RecordsToDelete.beforeOffset(50)))
-                .all());
-        EAST.write("first", "new");
+        deleteDuringTheFirstCopy("first", Map.of());
 
         WEST.awaitRecords("first", "50:new");
         WEST.awaitStatus("first", "/reason", "offsets were given up");
+    }
+
+    @Test
+    void aFirstCopyWithItsOwnRetentionSkipsNothing() {
+        deleteDuringTheFirstCopy("archive", Map.of("ottla.mirror.keep", "retention.ms"));
+
+        WEST.awaitStatus("archive", "/state", "GAP");
+        assertThat(WEST.latest("archive").offset()).isLessThan(50);
+    }
+
+    private void deleteDuringTheFirstCopy(String name, Map<String, String> more) {
+        EAST.create(
+                name,
+                IntStream.range(0, 50).mapToObj(number -> "x".repeat(100_000)).toArray(String[]::new));
+        Map<String, String> settings = new HashMap<>(more);
+        settings.put("ottla.mirror.max.bytes.per.second", "100000");
+        json(WEST.tryLink(name, EAST, "", settings));
+        soon(() -> assertThat(WEST.latest(name).offset()).isPositive());
+
+        result(EAST.admin
+                .deleteRecords(Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(50)))
+                .all());
+        EAST.write(name, "new");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.clients.Outages;
 import io.ottla.mirror.flow.offsets.OffsetHistory;
 import io.ottla.mirror.flow.offsets.OffsetSync;
 import java.util.ArrayList;
@@ -54,9 +55,11 @@ final class RecordSender {
             this.reason = reason;
         }
 
-        /** A missing right or class is no reason to skip a record. */
+        /** A missing right or class, or an outage, is no reason to skip a record. */
         boolean liesInTheRecord() {
-            return !(reason instanceof TopicAuthorizationException || reason instanceof LinkageError);
+            return !(reason instanceof TopicAuthorizationException
+                    || reason instanceof LinkageError
+                    || Outages.isOutage(reason));
         }
     }
 

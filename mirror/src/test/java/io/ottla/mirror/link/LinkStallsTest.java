@@ -27,6 +27,31 @@ class LinkStallsTest {
     }
 
     @Test
+    void aFirstCopyThatSkipsAgainAndAgainAndGetsNoNearerIsStalled() {
+        Map<String, Stall> found = Map.of();
+        for (long minute = 0; minute < 6; minute++) {
+            MirrorTopic mirror = new MirrorTopic(
+                    "orders",
+                    Map.of(
+                            "state",
+                            "MIRRORING",
+                            "partitions",
+                            "1",
+                            "0.state",
+                            "MIRRORING",
+                            "0.lost.records",
+                            "" + 50 * minute));
+            stalls.observe(
+                    List.of(mirror),
+                    Map.of(ORDERS, 1_000 + 100 * minute),
+                    Map.of(ORDERS, 100 * minute),
+                    minute * LIMIT_MS);
+            found = stalls.update(Map.of(), minute * LIMIT_MS, LIMIT_MS);
+        }
+        assertThat(found.get("topic orders").reason()).contains("faster than they are copied");
+    }
+
+    @Test
     void aPausedMirrorHasNoWork() {
         round(0, "PAUSED", 9, 5);
         assertThat(round(100_000, "PAUSED", 9, 5)).isEmpty();
