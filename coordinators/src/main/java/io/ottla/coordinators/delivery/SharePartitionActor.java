@@ -284,7 +284,8 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         boolean behindTransaction = view != null
                 && view.log().lastStableOffset() < view.log().highWatermark()
                 && rules.get().committedOnly();
-        Optional<Stall> atLimit = tally.flatMap(counted -> fetches.atLimit(counted, behindLimit, nowMs));
+        Optional<Stall> atLimit =
+                tally.flatMap(counted -> fetches.atLimit(counted, partition.oldestHolder(), behindLimit, nowMs));
         handle.show(new SharePartitionHandle.Shown(
                 tally,
                 letters.written(),

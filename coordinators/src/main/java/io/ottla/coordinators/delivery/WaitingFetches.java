@@ -120,7 +120,7 @@ final class WaitingFetches {
     }
 
     /** The stall of a partition whose limit has kept new records back for a while. */
-    Optional<Stall> atLimit(DeliveryTally tally, boolean behindLimit, long nowMs) {
+    Optional<Stall> atLimit(DeliveryTally tally, Optional<String> holder, boolean behindLimit, long nowMs) {
         if (!behindLimit || finished != tally.startOffset() + tally.complete()) {
             finished = tally.startOffset() + tally.complete();
             movedAtMs = nowMs;
@@ -129,7 +129,8 @@ final class WaitingFetches {
                 ? Optional.empty()
                 : Optional.of(new Stall(
                         "new records wait behind its limit of records in flight: " + tally.held() + " are held and "
-                                + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset(),
+                                + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset()
+                                + holder.map(" and is held by "::concat).orElse(""),
                         movedAtMs));
     }
 }

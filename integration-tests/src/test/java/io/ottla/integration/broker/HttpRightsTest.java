@@ -105,6 +105,31 @@ class HttpRightsTest extends SecuredHttpNodes {
     }
 
     @Test
+    void aVerdictNeedsTheRightsThatItsWorkerHasNow() throws Exception {
+        String group = v3 + "/share-groups/revoked";
+        String lease = "GET " + group + "/topics/a-revoked/records?timeout_ms=0";
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-revoked','partitions_count':1}");
+        grantCarol("GROUP", "revoked", "READ");
+        grantCarol("TOPIC", "a-revoked", "READ");
+        awaitMetadataOnBothNodes();
+        eventually(2, "carol", lease, "");
+        produce("alice", "a-revoked", RECORD);
+        String leased = soon().until(() -> eventually(2, "carol", lease, ""), body -> body.contains("receipt"));
+        String receipt =
+                new ObjectMapper().readTree(leased).at("/data/0/receipt").asText();
+
+        expect(
+                200,
+                "admin",
+                "DELETE " + v3
+                        + "/acls?resource_type=TOPIC&resource_name=a-revoked&pattern_type=LITERAL&operation=READ&permission=ALLOW",
+                "");
+        awaitMetadataOnBothNodes();
+
+        expect(403, "carol", "POST " + group + "/receipts/" + receipt + "/accept", "");
+    }
+
+    @Test
     void subjectsFollowTheirAcls() throws Exception {
         expect(200, "alice", "GET /schemas/ids/1", "");
         for (String list : List.of("/subjects", "/schemas", "/schemas/ids/1/subjects")) {

@@ -14,8 +14,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -23,7 +26,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -106,6 +111,29 @@ class BadWorkersTest extends QueueNode {
                 .extracting(header -> header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8))
                 .startsWith("trace=payments", "__dlq.errors.topic=forging")
                 .hasSize(7);
+    }
+
+    @Test
+    void noLetterGoesToTheTopicThatItCameFrom() throws Exception {
+        TestQueue queue = queue("dlq.self", "errors.deadletterqueue.topic.name=dlq.self")
+                .fill(1)
+                .startingAt(0);
+        var enable = new ConfigEntry("errors.deadletterqueue.group.enable", "true");
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, "dlq.self"),
+                        List.of(new AlterConfigOp(enable, AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+
+        queue.rejectTheFirst();
+
+        await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(1L, 0L)::equals);
+        TopicPartition partition = new TopicPartition("dlq.self", 0);
+        assertThat(admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                        .partitionResult(partition)
+                        .get()
+                        .offset())
+                .isOne();
     }
 
     @Test

@@ -302,7 +302,10 @@ class QueueTest {
         assertRefused(queue.say(2, a, "accept"), 40903, "The lease has ended");
         QueueCalls again = queue("deleted", 1);
         again.produce("b");
-        assertThat(delivery(again.leaseOne(1))).isEqualTo("b 1");
+        JsonNode b = again.leaseOne(1);
+        assertThat(delivery(b)).isEqualTo("b 1");
+        assertRefused(again.say(2, a, "reject"), 40903, "The lease has ended");
+        again.settle(2, b, "accept");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.clients.ClusterClients;
 import io.ottla.integration.SmallClusters;
+import io.ottla.limits.RecordLimit;
 import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -27,6 +29,8 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -194,9 +198,121 @@ class StoredLeasesTest {
         assertThat(metric("ottla_queue_jobs_dropped_total", "cause=\"retention\"", "topic=\"told\""))
                 .isEqualTo(2);
         assertThat(metric("kafka_consumergroup_lag{", "topic=\"told\"")).isEqualTo(11);
-        assertThatThrownBy(
-                        () -> admin.deleteShareGroups(List.of(queue.name)).all().get())
-                .hasCauseInstanceOf(GroupNotEmptyException.class);
+    }
+
+    /** A node whose workers are silent leaves the group after 5 s. */
+    @Test
+    void aGroupWhoseWorkersAreAllBusyCannotBeDeleted() throws Exception {
+        QueueCalls queue = queue("in-use", 1);
+        queue.produce("long");
+        JsonNode job = queue.lease(1, HOUR).get(0);
+
+        await().during(Duration.ofSeconds(8))
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThatThrownBy(() -> admin.deleteShareGroups(List.of(queue.name))
+                                .all()
+                                .get())
+                        .hasCauseInstanceOf(GroupNotEmptyException.class));
+        queue.settle(2, job, "accept");
+    }
+
+    @Test
+    void theGroupsBackOffDelaysAReleasedJobAndTheGaugesCountIt() throws Exception {
+        QueueCalls queue =
+                queue("patient", 1, "ottla.share.backoff.ms", "3600000", "ottla.share.backoff.max.ms", "3600000");
+        queue.produce("failing");
+        queue.settle(1, queue.leaseOne(1), "release");
+        assertThat(queue.whyEmpty(2)).isEqualTo("delayed");
+        queue.produceNumbered(5, 1);
+        queue.lease(1, HOUR);
+        queue.lease(1, HOUR);
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(queue.describe(2).toString()).contains("\"waiting\":3,\"held\":2,\"delayed\":1");
+            assertThat(Stream.of("waiting", "held", "delayed")
+                            .map(state -> metric("ottla_queue_jobs_" + state, "topic=\"patient\"")))
+                    .containsExactly(3.0, 2.0, 1.0);
+            assertThat(metric("ottla_queue_jobs_oldest_age_seconds", "topic=\"patient\""))
+                    .isPositive();
+        });
+    }
+
+    @Test
+    void anEmptyAnswerNamesTheLimitOfRecordsInFlight() throws Exception {
+        QueueCalls queue = queue("full", 1, "share.partition.max.record.locks", "100");
+        List<JsonNode> held = new ArrayList<>();
+        queue.produceNumbered(100, 1);
+        while (held.size() < 100) {
+            held.addAll(queue.lease(1, "max_records=100&" + HOUR));
+        }
+        queue.produce("behind");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(queue.whyEmpty(2)).isEqualTo("limit_reached"));
+        queue.settle(1, held.get(50), "accept");
+        assertThat(delivery(queue.leaseOne(1))).isEqualTo("behind 1");
+    }
+
+    /** The throttle lasts for minutes, and the lease for 30 s. */
+    @Test
+    void aThrottledWorkerKeepsItsLeaseAndLearnsWhyItGetsNoJob() throws Exception {
+        QueueCalls queue = queue("throttled", 1);
+        queue.produce("x".repeat(50_000), "next");
+        limitBytesPerSecond(100.0);
+        try {
+            JsonNode job = queue.leaseOne(1);
+            queue.settle(1, job, "accept");
+            assertThat(queue.whyEmpty(1)).isEqualTo("throttled");
+            assertThat(queue.describe(2).toString()).contains("\"waiting\":1,\"held\":0");
+        } finally {
+            limitBytesPerSecond(null);
+        }
+    }
+
+    private static void limitBytesPerSecond(Double rate) throws Exception {
+        ClientQuotaEntity proxy = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "ottla-rest-queue"));
+        var change = new ClientQuotaAlteration.Op("consumer_byte_rate", rate);
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(proxy, List.of(change))))
+                .all()
+                .get();
+    }
+
+    @Test
+    void aRecordThatIsTooLargeToReadUsesUpOnlyItsOwnDeliveries() throws Exception {
+        QueueCalls queue = queue("huge", 1, "share.delivery.count.limit", "2");
+        int limit = (int) RecordLimit.inBatchOf(0);
+        try (ClusterClients clients = ClusterClients.anonymous(nodes.bootstrapServers());
+                var producer = clients.producer(
+                        "test",
+                        Map.of(
+                                "linger.ms",
+                                5_000,
+                                "batch.size",
+                                limit + 100_000,
+                                "max.request.size",
+                                2 * limit,
+                                "buffer.memory",
+                                2L * limit,
+                                "compression.type",
+                                "zstd"))) {
+            Stream.of("x".repeat(limit), "a", "b", "c")
+                    .forEach(job ->
+                            producer.send(new ProducerRecord<>(queue.name, job.getBytes(StandardCharsets.UTF_8))));
+        }
+
+        List<String> done = new ArrayList<>();
+        await().atMost(PATIENCE).pollInSameThread().untilAsserted(() -> {
+            for (JsonNode job : queue.at(1)
+                    .get(queue.records + "?timeout_ms=0&max_records=10")
+                    .json()
+                    .path("data")) {
+                done.add(delivery(job));
+                queue.settle(1, job, "accept");
+            }
+            assertThat(done).containsExactly("a 1", "b 1", "c 1");
+            assertThat(queue.describe(2).at("/dropped/delivery_limit").asInt()).isOne();
+        });
     }
 
     /** The sum over all nodes of the series that have these texts. */

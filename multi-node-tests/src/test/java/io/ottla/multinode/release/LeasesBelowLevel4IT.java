@@ -31,6 +31,15 @@ class LeasesBelowLevel4IT {
             node.switchTo(Version.TODAY);
             node.restart();
 
+            JsonNode interrupted = queue.leaseNewJob(node, "");
+            node.terminate();
+            node.restart();
+            JsonNode again = queue.leaseAgain(node, interrupted);
+            assertThat(again.path("delivery_count").asInt())
+                    .as("a stopping node costs no delivery")
+                    .isOne();
+            queue.say(node, again, "accept");
+
             JsonNode before = queue.leaseNewJob(node, "&lease_ms=3600000");
             assertThat(before.path("lease_ms").asInt()).isBetween(1, 60_000);
             assertThatThrownBy(() -> queue.say(node, before, "release?delay_ms=1000"))

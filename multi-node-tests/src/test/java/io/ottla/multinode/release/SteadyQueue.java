@@ -43,11 +43,20 @@ final class SteadyQueue {
     /** Writes a job, and checks that it is the next to be delivered. */
     JsonNode leaseNewJob(OttlaProcess node, String options) {
         JavaClients.produce(node.bootstrap(), NAME, 0, 1);
+        return lease(node, options, jobs++);
+    }
+
+    /** Checks that this job is the next to be delivered once more. */
+    JsonNode leaseAgain(OttlaProcess node, JsonNode job) {
+        return lease(node, "", job.path("offset").asInt());
+    }
+
+    private JsonNode lease(OttlaProcess node, String options, int offset) {
         String records = group + "/topics/" + NAME + "/records?timeout_ms=1000" + options;
         JsonNode job = await().atMost(ClusterOfProcesses.WITHIN)
                 .ignoreExceptionsInstanceOf(AssertionError.class)
                 .until(() -> ReleaseData.http(node, records).path("data").path(0), JsonNode::isObject);
-        assertThat(job.path("offset").asInt()).isEqualTo(jobs++);
+        assertThat(job.path("offset").asInt()).isEqualTo(offset);
         return job;
     }
 

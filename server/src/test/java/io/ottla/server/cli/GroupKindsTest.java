@@ -65,6 +65,9 @@ class GroupKindsTest {
         fill("jobs", 5);
         assertThat(run(0, "setting set --group workers errors.deadletterqueue.topic.name=jobs-dead"))
                 .contains("jobs-dead does not begin with 'dlq.'");
+        fill("dlq.plain", 1);
+        assertThat(run(0, "setting set --group workers errors.deadletterqueue.topic.name=dlq.plain"))
+                .contains("dlq.plain lacks the setting");
         assertThat(
                         run(
                                 0,

@@ -403,6 +403,14 @@ public final class SharePartition {
         return Optional.ofNullable(records).map(DeliveryTally::of);
     }
 
+    /** Who has the oldest unfinished record, for people; empty if nobody has. */
+    public Optional<String> oldestHolder() {
+        return Optional.ofNullable(records)
+                .map(all -> all.at(all.start()))
+                .filter(oldest -> oldest.state() == DeliveryState.ACQUIRED)
+                .map(oldest -> oldest.isLeased() ? "an HTTP worker's lease" : "member " + oldest.holder());
+    }
+
     /** Why the share coordinator keeps it from delivering, if it does. */
     public Optional<Stall> stall() {
         return end != Errors.NONE || sync.failure() == Errors.NONE
