@@ -93,6 +93,21 @@ class TieredLogTest extends LogFixture {
     }
 
     @Test
+    void aSegmentsAgeCountsFromItsFirstRecordAlsoAfterARestart() {
+        long begunMs = NOW + 60_000;
+        roll();
+        for (long timeMs : List.of(begunMs, begunMs + 3_600_000)) {
+            disk.setTime(timeMs);
+            log.appendAsLeader(timed(timeMs), AppendContext.client(3, timeMs));
+        }
+
+        reopen();
+        log.tiering().attach(stored(0, 20));
+
+        assertThat(tiered().segments().orElseThrow().get(4).begunMs()).isEqualTo(begunMs);
+    }
+
+    @Test
     void onlyLocalSegmentsThatTheStoreHasCountAsStored() {
         assertThat(log.view().storedBytes()).isZero();
 

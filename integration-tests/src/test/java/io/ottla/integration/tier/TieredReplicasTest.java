@@ -122,6 +122,31 @@ class TieredReplicasTest {
     }
 
     @Test
+    void aSegmentThatIsDamagedOnTheLeaderIsRepairedAndCopied() throws Exception {
+        TieredTopic topic = TieredTopic.create(
+                        cluster,
+                        admin,
+                        "flipped",
+                        List.of(1, 3),
+                        "remote.storage.enable=false",
+                        "local.retention.bytes=-2")
+                .write(0, 3_000);
+        String logs = admin.describeLogDirs(List.of(1))
+                .allDescriptions()
+                .get()
+                .get(1)
+                .keySet()
+                .iterator()
+                .next();
+        TieredTopic.flipABit(
+                TieredTopic.files(Path.of(logs, "flipped-0"), ".log").get(1));
+
+        topic.set("remote.storage.enable=true");
+
+        assertThat(topic.flushToStore().readFrom(0)).isEqualTo(numbers(0, 3_000));
+    }
+
+    @Test
     void aFollowerThatWasAwayRebuildsAndDeletedRecordsStayDeleted() throws Exception {
         TieredTopic topic =
                 TieredTopic.create(cluster, admin, "stale", List.of(1, 2)).write(0, 100);

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.testkit.OttlaCluster;
 import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -227,6 +229,16 @@ public record TieredTopic(OttlaCluster cluster, Admin admin, String name) {
     public Path folderIn(Path store) throws Exception {
         return store.resolve(admin.describeCluster().clusterId().get())
                 .resolve(description().topicId().toString());
+    }
+
+    /** Damages the middle of a file. */
+    public static void flipABit(Path file) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(open.length() / 2);
+            int old = open.read();
+            open.seek(open.length() / 2);
+            open.write(old ^ 1);
+        }
     }
 
     /** The files below a folder whose names end so, in the order of their names. Files may come and go meanwhile. */

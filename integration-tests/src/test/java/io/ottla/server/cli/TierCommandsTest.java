@@ -102,6 +102,8 @@ class TierCommandsTest {
             assertThat(operator.tier(2, 0, restore))
                     .contains(
                             "planned topic events: 1 partition, 3000 offsets",
+                            "topic events: it was last copied at 2",
+                            "connect c: its connectors and their source offsets are lost",
                             "planned ACLs: 1 ACL",
                             "Nothing was changed");
             assertThat(admin.listTopics().names().get()).doesNotContain("events", "_schemas");
@@ -184,7 +186,9 @@ class TierCommandsTest {
                     .all()
                     .get();
             events.write(3_000, 3_020);
-            operator.run(0, "topic create plain");
+            for (String name : List.of("plain", "c-configs", "c-offsets", "c-status")) {
+                operator.run(0, "topic create " + name);
+            }
             admin.alterConsumerGroupOffsets(
                             "early",
                             Map.of(
@@ -334,8 +338,12 @@ class TierCommandsTest {
                     .contains(
                             "planned partition events-0: the store ends at offset 5000, and the metadata knew 1000",
                             "planned topic younger");
+            long before = newProducerId(admin, "before");
             assertThat(operator.tier(1, 0, "restore --in-place --execute"))
                     .contains("restored partition events-0", "restored topic younger");
+            assertThat(newProducerId(admin, "after"))
+                    .as("the forgotten time may have used the ids between")
+                    .isGreaterThan(before + 1_000_000);
 
             assertThat(topic.write(5_000, 5_100).flushToStore().readFrom(0)).isEqualTo(numbers(0, 5_100));
             assertThat(younger.write(10, 20).readFrom(0)).isEqualTo(numbers(0, 20));
@@ -353,6 +361,12 @@ class TierCommandsTest {
             Files.delete(states);
             warnings.awaitNone();
         }
+    }
+
+    private static long newProducerId(Admin admin, String transactionalId) throws Exception {
+        return admin.fenceProducers(List.of(transactionalId))
+                .producerId(transactionalId)
+                .get();
     }
 
     private static Path journalOf(Admin admin) throws Exception {

@@ -99,6 +99,30 @@ class TierRepairTest {
     }
 
     @Test
+    void aDamagedManifestIsMadeAnewAndADamagedPieceIsGivenUpOnlyWhenTold() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic events = events(cluster, admin);
+            Path partition = events.folderIn(store()).resolve("0");
+            cluster.stopBroker(1);
+            for (Path manifest : files(partition.resolve("m"), "")) {
+                TieredTopic.flipABit(manifest);
+            }
+            cluster.startBroker(1);
+
+            assertThat(operator.tier(1, 0, "repair --execute")).contains("partition events-0", "from 0 to 399");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 400));
+
+            TieredTopic.flipABit(files(partition, ".log").get(0));
+            assertThat(operator.tier(1, 1, "repair --records --execute"))
+                    .contains("add --accept-loss to give up the offsets 0 to 99");
+            operator.tier(1, 0, "repair --records --accept-loss --execute");
+            assertThat(events.readFrom(100)).isEqualTo(numbers(100, 400));
+        }
+    }
+
+    @Test
     void aSweepNoticesRecordsThatAnExpiryRuleHasTaken() throws Exception {
         try (OttlaCluster cluster = nodes().start();
                 Admin admin = admin(cluster)) {

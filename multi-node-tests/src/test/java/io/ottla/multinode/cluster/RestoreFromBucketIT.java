@@ -92,7 +92,9 @@ class RestoreFromBucketIT {
                 assertThat(get(admin.listConsumerGroupOffsets("readers").partitionsToOffsetAndMetadata()))
                         .isEqualTo(offsets);
                 assertThat(http(fresh, "/schemas", "")).isEqualTo(schemas).contains("\"id\":2");
-                assertThat(register(fresh, "third", "int")).contains("\"id\":3");
+                assertThat(register(fresh, "third", "int"))
+                        .as("an id far above the lost cluster's")
+                        .containsPattern("\"id\":\\d{7,}");
                 assertThat(get(admin.describeAcls(AclBindingFilter.ANY).values()))
                         .containsExactly(ACL);
                 write(fresh, 2);

@@ -1,16 +1,20 @@
 package io.ottla.multinode.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.SmallDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,6 +35,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.awaitility.Awaitility;
@@ -66,6 +71,97 @@ class SmallDisksIT {
             writeAndReadBack(node.bootstrap(), 1, mebibytes, List.of(kill), List.of());
             node.closeAndForget();
         }
+    }
+
+    /** The store is a link, which leads to an empty folder during the outage. */
+    @Test
+    void aDiskThatFillsDuringAnOutageIsFreedWhenTheStoreReturns() throws IOException {
+        Path bucket = Files.createDirectory(folder.resolve("bucket"));
+        NodeSettings settings = SETTINGS.with("ottla.tier.url", "file://" + mount(bucket));
+        try (SmallDisk disk = SmallDisk.mount(64);
+                OttlaProcess node = OttlaProcess.start(settings.withData(disk.folder("data")))) {
+            createTopic(node.bootstrap(), 1);
+            mount(Files.createDirectory(folder.resolve("empty")));
+            int records = writeUntilRefused(node.bootstrap());
+            assertThat(records).isGreaterThan(32 * RECORDS_PER_MIB);
+            node.kill9();
+            node.restart();
+
+            mount(bucket);
+
+            write(node.bootstrap(), records, records + 64 * RECORDS_PER_MIB, 32 * RECORDS_PER_MIB, Schedule.NONE);
+            read(node.bootstrap(), records + 64 * RECORDS_PER_MIB, Schedule.NONE);
+            node.closeAndForget();
+        }
+    }
+
+    @Test
+    void aWriterThatIsFasterThanTheStoreIsRefusedAndTheWarningSaysWhy() throws IOException {
+        NodeSettings settings = SETTINGS.with("ottla.tier.url", folder.toUri().toString())
+                .with("remote.log.manager.copy.max.bytes.per.second", "10000");
+        try (SmallDisk disk = SmallDisk.mount(64);
+                OttlaProcess node = OttlaProcess.start(settings.withData(disk.folder("data")))) {
+            createTopic(node.bootstrap(), 1);
+            Path stray = Files.createDirectory(disk.folder("data").resolve("data/old-0." + "0".repeat(32) + "-stray"));
+            Files.write(stray.resolve("0.log"), new byte[2 << 20]);
+            int records = writeUntilRefused(node.bootstrap());
+
+            Awaitility.await()
+                    .atMost(ClusterOfProcesses.WITHIN)
+                    .untilAsserted(() -> assertThat(node.readiness().body())
+                            .contains("producers are faster than the store", "*-stray take 2 MiB"));
+            read(node.bootstrap(), records, Schedule.NONE);
+            node.closeAndForget();
+        }
+    }
+
+    /** Both disks rest above the mark up to which the balancer fills one. */
+    @Test
+    @Tag("long")
+    void aDirectoryIsDrainedIntoOneThatIsFullOfRecordsWhichTheStoreHas() {
+        int mebibytes = 256;
+        try (SmallDisk first = SmallDisk.mount(mebibytes);
+                SmallDisk second = SmallDisk.mount(mebibytes);
+                OttlaProcess node = OttlaProcess.start(
+                        SETTINGS.with("ottla.tier.url", folder.toUri().toString())
+                                .with("log.dirs", first.folder("logs") + "," + second.folder("logs")))) {
+            createTopic(node.bootstrap(), 1);
+            int records = PARTITIONS * mebibytes * RECORDS_PER_MIB;
+            write(node.bootstrap(), 0, records, mebibytes / 8 * RECORDS_PER_MIB, Schedule.NONE);
+
+            Ottla.at(node.bootstrap(), "cluster", "balance", "--drain-dir", "1:" + second.folder("logs"))
+                    .output();
+
+            assertThat(second.folder("logs")).isDirectoryNotContaining("glob:**/" + TOPIC + "-?");
+            read(node.bootstrap(), records, Schedule.NONE);
+            node.closeAndForget();
+        }
+    }
+
+    private Path mount(Path target) throws IOException {
+        Path link = Files.createSymbolicLink(folder.resolve("next"), target);
+        return Files.move(link, folder.resolve("store"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns the number of the first record that the full disk has refused. */
+    private static int writeUntilRefused(String bootstrap) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "retries", 0, "linger.ms", 0);
+        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            for (int record = 0; ; record++) {
+                var next = new ProducerRecord<byte[], byte[]>(TOPIC, record % PARTITIONS, null, value(record));
+                Throwable refusal = catchThrowable(() -> producer.send(next).get());
+                if (refusal != null) {
+                    assertThat(refusal).hasCauseInstanceOf(KafkaStorageException.class);
+                    return record;
+                }
+            }
+        }
+    }
+
+    private static void createTopic(String bootstrap, int replicas) {
+        JavaClients.createTopic(
+                bootstrap,
+                new NewTopic(TOPIC, PARTITIONS, (short) replicas).configs(Map.of("remote.storage.enable", "true")));
     }
 
     @Test
@@ -112,15 +208,15 @@ class SmallDisksIT {
     /** The faults are spread evenly over the writing, and over the reading. */
     private static void writeAndReadBack(
             String bootstrap, int replicas, int diskMiB, List<Runnable> whileWriting, List<Runnable> whileReading) {
-        JavaClients.createTopic(
-                bootstrap,
-                new NewTopic(TOPIC, PARTITIONS, (short) replicas).configs(Map.of("remote.storage.enable", "true")));
+        createTopic(bootstrap, replicas);
         int records = TIMES_THE_DISK * diskMiB * RECORDS_PER_MIB;
-        write(bootstrap, records, diskMiB / 2 * RECORDS_PER_MIB, new Schedule(whileWriting, records));
+        write(bootstrap, 0, records, diskMiB / 2 * RECORDS_PER_MIB, new Schedule(whileWriting, records));
         read(bootstrap, records, new Schedule(whileReading, records));
     }
 
     private record Schedule(List<Runnable> faults, int records) {
+        static final Schedule NONE = new Schedule(List.of(), Integer.MAX_VALUE - 1);
+
         void reached(int record) {
             int distance = records / (faults.size() + 1) + 1;
             if (record > 0 && record % distance == 0) {
@@ -145,7 +241,7 @@ class SmallDisksIT {
                         >= written - mostBehind);
     }
 
-    private static void write(String bootstrap, int records, int mostBehind, Schedule schedule) {
+    private static void write(String bootstrap, int first, int records, int mostBehind, Schedule schedule) {
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 bootstrap,
@@ -159,7 +255,7 @@ class SmallDisksIT {
         try (Producer<byte[], byte[]> producer =
                         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
                 Admin admin = JavaClients.admin(bootstrap)) {
-            for (int record = 0; record < records && failure.get() == null; record++) {
+            for (int record = first; record < records && failure.get() == null; record++) {
                 producer.send(
                         new ProducerRecord<>(TOPIC, record % PARTITIONS, null, value(record)),
                         (stored, error) -> failure.compareAndSet(null, error));

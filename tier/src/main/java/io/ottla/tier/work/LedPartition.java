@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
+import io.ottla.storage.disk.StorageException;
 import io.ottla.tier.copy.KeptUploads;
 import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
@@ -235,7 +236,16 @@ final class LedPartition {
                 folder, leaderEpoch, pointer, now.topic().facts(), now.topic().adopted(), source, host.wallMs());
         Queue<String> written = new ConcurrentLinkedQueue<>();
         ofLastRound = written;
-        work(indexes -> new Round(task, indexes, shared.tools(), this::step, written, kept).run(), result -> {
+        StoreBinding.Change<Round.Result> copy = indexes -> {
+            try {
+                return new Round(task, indexes, shared.tools(), this::step, written, kept).run();
+            } catch (StorageException unreadable) {
+                // After such a failure the rounds take one segment each, so the damaged one soon comes first.
+                due.stream().findFirst().ifPresent(first -> host.suspect(id, first.baseOffset()));
+                throw unreadable;
+            }
+        };
+        work(copy, result -> {
             shared.keeper().worked();
             failure = Optional.empty();
             pauseMs = 0;

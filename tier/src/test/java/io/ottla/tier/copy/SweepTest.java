@@ -110,4 +110,16 @@ class SweepTest {
         indexes.store().delete(pointer.manifest().orElseThrow().key());
         assertThat(sweep().history().isUsedByAnother(pointer)).isTrue();
     }
+
+    /** A late listing hid version 2 from the sweep after version 3, and then the journal went back to version 2. */
+    @Test
+    void aCommittedManifestWhoseRecordsAreGoneIsReportedAndTheNextVersionStays() throws IOException {
+        String piece =
+                keys().stream().filter(key -> key.endsWith(".log")).findAny().orElseThrow();
+        round(3, 4, 1);
+        indexes.store().delete(piece);
+
+        assertThat(sweep().run(List.of(), 0, () -> {}).hole()).get().asString().contains("offsets 0 to 99");
+        assertThat(keys()).hasSize(5);
+    }
 }

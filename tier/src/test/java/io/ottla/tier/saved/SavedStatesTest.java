@@ -129,5 +129,9 @@ class SavedStatesTest {
 
         assertThat(states.newest(notes::add).orElseThrow().savedMs()).isEqualTo(1);
         assertThat(notes).singleElement().asString().contains("several clusters");
+        assertThat(states.newestExcept("old", notes::add).orElseThrow().savedMs())
+                .isEqualTo(2);
+        assertThat(states.newestExcept("new", notes::add).orElseThrow().savedMs())
+                .isEqualTo(1);
     }
 }

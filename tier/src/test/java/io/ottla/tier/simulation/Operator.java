@@ -157,8 +157,8 @@ final class Operator {
                         .filter(name -> !cluster.store.bucket.objects.containsKey(name.key()))
                         .isPresent();
         if (!journal.storeIsAhead && !new ManifestInvariants(world, cluster.store, journal).reload()) {
-            // A sweep has missed the manifest in a late listing, and deleted its entries. Only 'ottla tier check' shows
-            // that.
+            // A sweep has missed the manifest in a late listing, and deleted its entries. The next sweep reports
+            // that, and an operator acts.
             adopt();
         }
         cluster.nodes.forEach(node -> node.start(cluster));
