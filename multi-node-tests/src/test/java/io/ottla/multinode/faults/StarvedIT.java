@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.CpuHogs;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Wholeness;
 import io.ottla.multinode.workload.Workload;
 import java.time.Duration;
@@ -48,6 +50,18 @@ class StarvedIT {
                     "starved for %d s: %d records checked; longest wait for a write: %d ms%n",
                     LENGTH.toSeconds(), workload.acknowledged(), longestWait.toMillis());
             System.out.printf("restarts of the controller's node: %d%n", restarts.assertOnlyOfController());
+        }
+    }
+
+    @Test
+    void newNodesFormAClusterAndOneWithoutABrokerJoinsIt() {
+        try (CpuHogs hogs = CpuHogs.start();
+                ClusterOfProcesses fresh = ClusterOfProcesses.start(2, NodeSettings.named("StarvedIT-new"))) {
+            OttlaProcess gateway = fresh.join(same -> same.with("ottla.roles", "http"));
+
+            assertThat(gateway.health("ready")).isEqualTo(200);
+            assertThat(hogs.areAlive()).as("all %s hogs spin", hogs.count()).isTrue();
+            fresh.closeAndForget();
         }
     }
 

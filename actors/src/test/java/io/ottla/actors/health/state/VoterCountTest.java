@@ -76,6 +76,30 @@ class VoterCountTest {
         assertThat(count.majorityDependsOn(3)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"a a b c, node 4 should get one", "a a b b,", "a b c c,", "a a a a,"})
+    void warnsOnlyWhileAVoteCouldMoveToABetterRack(String racks, String warning) {
+        MetadataImage image = MetadataImage.EMPTY;
+        for (int id = 1; id <= 4; id++) {
+            image = MetadataReplay.replay(
+                    image,
+                    List.of(
+                            registered(id, Optional.of(racks.split(" ", -1)[id - 1])),
+                            new MetadataEvent.BrokerUnfenced(id)));
+        }
+        List<Finding> findings = new VoterCount(image, List.of(1, 2, 3), List.of(), 3).findings();
+
+        assertThat(findings)
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(one -> one.toString().contains(warning));
+        MetadataImage drained = MetadataReplay.replay(
+                image,
+                new MetadataEvent.ConfigChanged(
+                        new ConfigResource(ConfigResource.Type.BROKER, ""), DrainedBrokers.SETTING, Optional.of("4")));
+        assertThat(new VoterCount(drained, List.of(1, 2, 3), List.of(), 3).findings())
+                .isEmpty();
+    }
+
     private static MetadataImage brokers(int count) {
         MetadataImage image = MetadataImage.EMPTY;
         for (int id = 1; id <= count; id++) {
@@ -85,7 +109,11 @@ class VoterCountTest {
     }
 
     private static MetadataEvent registered(int id) {
+        return registered(id, Optional.empty());
+    }
+
+    private static MetadataEvent registered(int id, Optional<String> rack) {
         return new MetadataEvent.BrokerRegistered(
-                id, new UUID(1, id), "host", 9092, Optional.empty(), NodeAddress.UNKNOWN, new UUID(0, id), List.of());
+                id, new UUID(1, id), "host", 9092, rack, NodeAddress.UNKNOWN, new UUID(0, id), List.of());
     }
 }

@@ -31,6 +31,9 @@ final class DiskBroker {
     UUID incarnation = new UUID(0, 0);
     boolean up;
 
+    /** What it reports as written to each partition in a second. */
+    ToLongFunction<TopicIdPartition> rate = partition -> 0;
+
     /** A log directory on a volume of its own. */
     final class Disk {
         final String path = "/disk" + disks.size();
@@ -147,7 +150,7 @@ final class DiskBroker {
                                         disks.indexOf(entry.getValue().movingTo),
                                         entry.getValue().movedByBalancer,
                                         bytes.applyAsLong(entry.getKey()),
-                                        0,
+                                        rate.applyAsLong(entry.getKey()),
                                         entry.getValue().offline))))
                         .toList());
     }

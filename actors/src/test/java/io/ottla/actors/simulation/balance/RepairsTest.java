@@ -20,6 +20,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Healing and decommissions on disks of finite size (safety rules R6, R13, Q9). */
@@ -180,6 +181,52 @@ class RepairsTest {
             assertThat(cluster.replicas().get(id)).isBetween(7, 9);
             assertThat(cluster.brokers.get(id).disks.get(0).usedBytes()).isBetween(2 * GB, 3 * GB);
         });
+    }
+
+    @Test
+    void repairsSpreadTheBusyPartitionsOfEqualSize() {
+        cluster.join(1);
+        IntStream.range(0, 24)
+                .forEach(
+                        topic -> cluster.create((topic % 3 == 0 ? "t%d-busy" : "t%d").formatted(10 + topic), 1, 1, GB));
+        cluster.set(BalanceMode.SETTING, "off");
+        cluster.join(2, 3, 4);
+        cluster.brokers
+                .values()
+                .forEach(broker -> broker.rate = partition -> partition.topic().endsWith("busy") ? 10_000_000 : 0);
+
+        decommission("1");
+        cluster.runUntilQuiet();
+
+        assertThat(List.of(2, 3, 4))
+                .allSatisfy(id -> assertThat(cluster.brokers.get(id).replicas.keySet())
+                        .filteredOn(partition -> partition.topic().endsWith("busy"))
+                        .hasSizeBetween(2, 3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, empty", "100000000, stuck"})
+    void aCopyNeedsRoomForWhatIsWrittenMeanwhile(long rate, String state) {
+        IntStream.rangeClosed(1, 2).forEach(id -> cluster.join(id, null, 100 * GB).rate = partition -> rate);
+        cluster.create(new Controller.NewTopic("orders", -1, -1, Map.of(0, List.of(2)), Map.of()), () -> 10 * GB);
+        cluster.brokers.get(1).disks.get(0).otherBytes = 67 * GB;
+
+        decommission("2");
+        cluster.runUntilQuiet();
+
+        assertThat(state().state()).isEqualTo(state);
+    }
+
+    @Test
+    void aDecommissionWhoseLastCopyIsDownIsStuckAndNamesTheChoices() {
+        threeDisks();
+        cluster.create(new Controller.NewTopic("single", -1, -1, Map.of(0, List.of(2)), Map.of()), () -> 50 * GB);
+        decommission("2");
+        cluster.stop(cluster.brokers.get(2));
+        cluster.run(120);
+
+        assertThat(state().state()).isEqualTo(Decommission.STUCK);
+        assertThat(state().message()).contains("no leader to copy single-0", "start the nodes", "delete the topic");
     }
 
     @Test
