@@ -7,8 +7,10 @@ import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,20 @@ class DisksTest {
         disks.failed(second);
 
         assertThat(place(2)).isSameAs(first);
+    }
+
+    @Test
+    void readsThatHangInOneDirectoryHoldUpNoneInAnother() {
+        CompletableFuture<Void> hang = new CompletableFuture<>();
+        try {
+            for (int read = 0; read < 100; read++) {
+                disks.reads(a).execute(hang::join);
+            }
+
+            assertThat(CompletableFuture.runAsync(() -> {}, disks.reads(b))).succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            hang.complete(null);
+        }
     }
 
     private LogDirectory place(int partition) {

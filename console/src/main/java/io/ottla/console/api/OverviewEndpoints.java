@@ -42,7 +42,8 @@ record OverviewEndpoints(Backend backend) {
             long replicas,
             @Nullable Long sizeBytes,
             long diskTotalBytes,
-            long diskFreeBytes) {}
+            long diskFreeBytes,
+            @Nullable Long repairs) {}
 
     List<Endpoint> all() {
         return List.of(
@@ -122,6 +123,7 @@ record OverviewEndpoints(Backend backend) {
                                 .sum())
                         .orElse(null),
                 disk.map(ClusterFacts.Disk::totalBytes).orElse(0L),
-                disk.map(ClusterFacts.Disk::freeBytes).orElse(0L));
+                disk.map(ClusterFacts.Disk::freeBytes).orElse(0L),
+                known.map(NodeSample::repairs).orElse(null));
     }
 }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param warnings null from a node of a release that has none
  * @param queues the share partitions that it leads
+ * @param repairs the damaged ranges that it has repaired since its start; null from a node of an earlier release
  * @param errors the counts of error codes, by request and code with a space between them
  */
 public record NodeSample(
@@ -33,7 +34,8 @@ public record NodeSample(
         @Nullable NodeWarnings warnings,
         List<Trouble> troubles,
         Map<String, Long> errors,
-        List<ShareStats.Partition> queues) {
+        List<ShareStats.Partition> queues,
+        @Nullable Long repairs) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
     private static final Set<String> NO_FAILURES = Set.of(
             "DescribeGroups GROUP_ID_NOT_FOUND",
@@ -87,7 +89,8 @@ public record NodeSample(
                 stats.trouble().warnings(),
                 troubles.join(),
                 errors,
-                stats.shares().partitions());
+                stats.shares().partitions(),
+                stats.replicas().holesRepaired());
     }
 
     private static Map<String, Long> errors(BrokerStats stats) {

@@ -86,6 +86,7 @@ class HistoryTest {
                 NodeWarnings.NONE,
                 List.of(),
                 Map.of("Produce NOT_ENOUGH_REPLICAS", records),
-                List.of());
+                List.of(),
+                0L);
     }
 }

@@ -66,7 +66,8 @@ class WarningProblemsTest {
                 warnings,
                 List.of(),
                 Map.of(),
-                List.of());
+                List.of(),
+                0L);
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }
 }

@@ -72,7 +72,13 @@ class DamagedReplicasTest {
             set(nodes, "ottla.log.check.interval.ms", "2000");
             awaitRepaired(nodes, whole);
             set(nodes, "ottla.log.check.interval.ms", "0");
-            assertThat(get(nodes, follower, "/metrics")).containsPattern("ottla_log_repairs_total [1-9]");
+            assertThat(get(nodes, follower, "/metrics"))
+                    .containsPattern("ottla_log_repairs_total [1-9]")
+                    .containsPattern("ottla_log_damage_found_total [1-9]")
+                    .containsPattern("ottla_log_checked_bytes_total [1-9]");
+            await().atMost(OperatedNodes.PATIENCE)
+                    .untilAsserted(() -> assertThat(get(nodes, follower, "/console/api/overview"))
+                            .containsPattern("\"repairs\":[1-9]"));
 
             for (int id = 1; id <= 3; id++) {
                 flip(segment(nodes, id, 10), 777);

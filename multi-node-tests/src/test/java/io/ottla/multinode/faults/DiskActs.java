@@ -46,7 +46,12 @@ final class DiskActs {
     static Fault hangData(Scene scene, int victim) {
         DiskActs act = new DiskActs(scene, victim);
         act.fail(act.node.data(), FaultyDisk.Fault.WRITES_HANG, FaultyDisk.Fault.READS_HANG);
-        return new Fault(() -> act.awaitGivesWay(act.node.data(), STALLED), act.disk::repair);
+        return new Fault(
+                () -> {
+                    act.awaitGivesWay(act.node.data(), STALLED);
+                    scene.awaitUnready(victim);
+                },
+                act.disk::repair);
     }
 
     /** Reads of one sealed segment hang. The node answers other requests, and the consumer gets the records elsewhere. */

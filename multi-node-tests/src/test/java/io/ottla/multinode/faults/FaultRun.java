@@ -82,12 +82,12 @@ final class FaultRun {
 
     private void play(Round round, List<Load> loads, String topic, Watch watch) {
         String title = "round " + round.number() + " (" + round + ", seed " + round.seed() + ")";
-        List<Act.Need> lacking = round.strikes().stream()
+        List<String> lacking = round.strikes().stream()
                 .flatMap(strike -> strike.act().needs().stream())
-                .filter(need -> !stage.has(need))
+                .flatMap(need -> stage.whyLacking(need).stream())
                 .toList();
         if (!lacking.isEmpty()) {
-            tell(title + " is left out for lack of " + lacking);
+            tell(title + " is left out: " + String.join("; ", lacking));
             return;
         }
         story.clear();

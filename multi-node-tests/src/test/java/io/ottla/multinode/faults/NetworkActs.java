@@ -31,6 +31,11 @@ final class NetworkActs {
         String meanwhile = "meanwhile-" + scene.round().number();
         Runnable check = () -> {
             act.awaitIsolation();
+            if (scene.hasOneAct()
+                    && scene.partitionsOn(victim).stream()
+                            .anyMatch(one -> scene.viewBefore().leader(one) == victim)) {
+                scene.awaitUnready(victim);
+            }
             JavaClients.createTopic(scene.node(scene.others(victim).get(0)).bootstrap(), meanwhile, 1, Map.of());
             assertThat(scene.cluster().seenBy(victim).topics())
                     .contains(scene.topic())

@@ -159,12 +159,14 @@ final class ProcessActs {
     static void starve(Scene scene, int victim) {
         Duration length = Duration.ofSeconds(3 + scene.random().nextInt(8));
         Restarts restarts = new Restarts(scene.cluster());
-        try (CpuHogs hogs = CpuHogs.start()) {
-            scene.hold(length);
-            scene.watch().awaitProgress(Set.of(Work.RECORDS));
-            assertThat(hogs.areAlive()).as("all %s hogs spin", hogs.count()).isTrue();
-        }
-        scene.awaitWhole();
+        scene.assertLeadersSettle(() -> {
+            try (CpuHogs hogs = CpuHogs.start()) {
+                scene.hold(length);
+                scene.watch().awaitProgress(Set.of(Work.RECORDS));
+                assertThat(hogs.areAlive()).as("all %s hogs spin", hogs.count()).isTrue();
+            }
+            scene.awaitWhole();
+        });
         scene.note("restarts of the controller's node: " + restarts.assertOnlyOfController());
     }
 }

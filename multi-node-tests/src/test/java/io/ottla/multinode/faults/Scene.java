@@ -247,6 +247,12 @@ record Scene(
         assertThat(most).as("new leader epochs of a partition").isLessThanOrEqualTo(LEADER_EPOCHS_MAX);
     }
 
+    void awaitUnready(int node) {
+        watch.await(
+                "node " + node + " must not be ready",
+                () -> assertThat(node(node).health("ready")).isEqualTo(503));
+    }
+
     /** Waits until the nodes lack nothing, and every client has got further. */
     void awaitWhole() {
         awaitWhole(nodes());

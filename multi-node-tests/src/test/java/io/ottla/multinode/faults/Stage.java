@@ -18,11 +18,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumSet;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,7 +37,7 @@ final class Stage implements AutoCloseable {
 
     private final Path folder = Folders.fresh(Build.nodes(), "faults");
     private final List<Integer> nodes;
-    private final Set<Act.Need> lacks = EnumSet.noneOf(Act.Need.class);
+    private final Map<Act.Need, String> lacks = new EnumMap<>(Act.Need.class);
     private final Optional<NodeNetwork> network;
     private final Optional<List<FaultyDisk>> disks;
     private final List<Site> sites;
@@ -58,12 +57,11 @@ final class Stage implements AutoCloseable {
         vacant = new ArrayDeque<>(sites.subList(count, sites.size()));
     }
 
-    /** The requirement has printed what is missing. */
     private <T> Optional<T> ifPossible(Act.Need need, Supplier<T> make) {
         try {
             return Optional.of(make.get());
         } catch (TestAbortedException missing) {
-            lacks.add(need);
+            lacks.put(need, missing.getMessage());
             return Optional.empty();
         }
     }
@@ -106,7 +104,7 @@ final class Stage implements AutoCloseable {
         cluster = Optional.of(ClusterOfProcesses.start(
                 sites.subList(0, nodes.size()), secured ? security.secure(settings) : settings, this::settingsOf));
         if (secured) {
-            lacks.add(Act.Need.PLAINTEXT);
+            lacks.put(Act.Need.PLAINTEXT, "the cluster is secured");
             security.admitClients(cluster());
         }
     }
@@ -146,7 +144,11 @@ final class Stage implements AutoCloseable {
     }
 
     boolean has(Act.Need need) {
-        return !lacks.contains(need);
+        return whyLacking(need).isEmpty();
+    }
+
+    Optional<String> whyLacking(Act.Need need) {
+        return Optional.ofNullable(lacks.get(need));
     }
 
     ClusterOfProcesses cluster() {

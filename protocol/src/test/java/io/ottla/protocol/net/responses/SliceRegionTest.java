@@ -58,6 +58,17 @@ class SliceRegionTest {
         region.release();
     }
 
+    /** An event loop may have waited for the disk, so another thread reads the range first the next time. */
+    @Test
+    void aRegionThatWasNotSentCountsAsCold() {
+        LogSlice slice = logs.slice(SLICE_BYTES);
+        assertThat(slice.isCold()).isFalse();
+
+        new SliceRegion(slice).release();
+
+        assertThat(slice.isCold()).isTrue();
+    }
+
     /** The sockets' buffers are small, so that most of the slice is still to be sent when the log is cut. */
     @ParameterizedTest
     @EnumSource

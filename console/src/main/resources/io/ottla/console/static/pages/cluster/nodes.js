@@ -46,6 +46,7 @@ export function NodePage({ name, overview }) {
               Replicas: formatCount(node.replicas),
               Size: formatBytes(node.size_bytes),
               'Free on disk': formatBytes(node.disk_total_bytes ? node.disk_free_bytes : null),
+              'Repairs since its start': formatCount(node.repairs),
             }),
             tabs({
               Settings: () => h(SettingsCard, { node: name }),
