@@ -34,6 +34,7 @@ public final class SettingsPage {
             *Update* says how a broker setting changes: `read-only` in the file, at the next start; `per-broker` and `cluster-wide` also while the node runs, with
             [`ottla setting set`](administration.md#change-settings), for one broker or for all. Settings of topics and groups always change at once.
             There a name that nobody knows is kept, as plugins of Kafka's users have theirs; one that looks like a typing error is refused.
+            A change of `listeners` while a node runs is stored, but has no effect. A node opens only the listeners of its file and its options.
 
             *Effect* gives the meaning of Ottla's own settings. It is empty where a setting does what Kafka's documentation says. Otherwise the setting is accepted, checked and shown, but does nothing; the
             node logs that once at start.
