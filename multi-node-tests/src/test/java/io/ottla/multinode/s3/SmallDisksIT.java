@@ -127,7 +127,7 @@ class SmallDisksIT {
                                 .with("log.dirs", first.folder("logs") + "," + second.folder("logs")))) {
             createTopic(node.bootstrap(), 1);
             int records = PARTITIONS * mebibytes * RECORDS_PER_MIB;
-            write(node.bootstrap(), 0, records, mebibytes / 8 * RECORDS_PER_MIB, Schedule.NONE);
+            write(node.bootstrap(), 0, records, mebibytes / 2 * RECORDS_PER_MIB, Schedule.NONE);
 
             Ottla.at(node.bootstrap(), "cluster", "balance", "--drain-dir", "1:" + second.folder("logs"))
                     .output();
