@@ -38,6 +38,7 @@ public final class DeadLetters {
                     false,
                     Pattern.compile("dead-letter-(topic|partition|offset|reason|cause|(exception|cause)-class-name)")));
 
+    private static final Pattern RETRY_SUFFIX = Pattern.compile("(?i)[-._](retry|dlt|dlq)");
     private static final Pattern NUMBER = Pattern.compile(
             "(kafka_dlt-|kafka_|x-)original-(partition|offset|timestamp)|retry_topic-(attempts|backoff-timestamp|original-timestamp)|kafka_deliveryAttempt");
 
@@ -54,17 +55,40 @@ public final class DeadLetters {
         }
 
         Optional<Header> origin(ConsumerRecord<?, ?> record, String part) {
+            return all(record, part).reduce((earlier, later) -> retries ? earlier : later);
+        }
+
+        /** Without a sign of a retry, the first of two topics may be a header that an application has copied from its input. */
+        boolean isCertain(ConsumerRecord<?, ?> record) {
+            List<String> topics = all(record, "topic")
+                    .map(header -> new String(header.value(), UTF_8))
+                    .distinct()
+                    .toList();
+            return !retries
+                    || Stream.of(record.headers().toArray())
+                            .anyMatch(header -> header.key().startsWith("retry_topic-"))
+                    || topics.stream()
+                            .skip(1)
+                            .allMatch(later -> later.startsWith(topics.get(0))
+                                    && RETRY_SUFFIX
+                                            .matcher(later.substring(
+                                                    topics.get(0).length()))
+                                            .lookingAt());
+        }
+
+        private Stream<Header> all(ConsumerRecord<?, ?> record, String part) {
             return StreamSupport.stream(record.headers().headers(start + part).spliterator(), false)
-                    .filter(header -> header.value() != null)
-                    .reduce((earlier, later) -> retries ? earlier : later);
+                    .filter(header -> header.value() != null);
         }
     }
 
     private DeadLetters() {}
 
-    /** The topic in which the record failed, as the writer of the letter names it. */
+    /** The topic in which the record failed, as the writer of the letter names it. Empty if it could be one of several. */
     public static Optional<String> origin(ConsumerRecord<?, ?> record) {
-        return originHeader(record, "topic")
+        return writer(record)
+                .filter(writer -> writer.isCertain(record))
+                .flatMap(writer -> writer.origin(record, "topic"))
                 .flatMap(header -> Bytes.printable(header.value()))
                 .filter(topic -> !topic.isEmpty());
     }

@@ -87,7 +87,8 @@ public final class KnownSchema {
                 false,
                 null,
                 null,
-                source(subject, read.message()));
+                source(subject, read.message()),
+                read.branches());
     }
 
     private void requireNoRule(DataRules rules) {

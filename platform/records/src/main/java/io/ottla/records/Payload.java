@@ -2,6 +2,7 @@ package io.ottla.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.records.codec.JsonData;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it was not read as it should be
  * @param guess the other reading, if the format is a guess
  * @param schema what it was decoded with
+ * @param branches the members in the text that only name the branch of an Avro union
  */
 public record Payload(
         String format,
@@ -27,7 +29,8 @@ public record Payload(
         boolean truncated,
         @Nullable String problem,
         @Nullable String guess,
-        @Nullable Source schema) {
+        @Nullable Source schema,
+        @JsonIgnore Set<String> branches) {
     private static final int MAX_HEX_BYTES = 32 * 1024;
     private static final Set<String> NOT_JSON = Set.of("text", "hex", "uuid");
 
@@ -44,7 +47,7 @@ public record Payload(
             @Nullable String message) {}
 
     static Payload of(String format, byte[] bytes, String text) {
-        return new Payload(format, bytes.length, text, false, null, null, null);
+        return new Payload(format, bytes.length, text, false, null, null, null, Set.of());
     }
 
     static Payload hex(byte[] bytes) {
@@ -56,21 +59,22 @@ public record Payload(
                 shown < bytes.length,
                 null,
                 null,
-                null);
+                null,
+                Set.of());
     }
 
     Payload withProblem(String reason) {
-        return new Payload(format, size, text, truncated, reason, guess, schema);
+        return new Payload(format, size, text, truncated, reason, guess, schema, branches);
     }
 
     Payload asGuess(String otherReading) {
-        return new Payload(format, size, text, truncated, problem, otherReading, schema);
+        return new Payload(format, size, text, truncated, problem, otherReading, schema, branches);
     }
 
     Payload truncate(int maxChars) {
         return text.length() <= maxChars
                 ? this
-                : new Payload(format, size, prefix(text, maxChars), true, problem, guess, schema);
+                : new Payload(format, size, prefix(text, maxChars), true, problem, guess, schema, branches);
     }
 
     /** The text, which for long binary data needs the bytes again. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
@@ -68,7 +69,8 @@ public final class RecordDecoder {
                     true,
                     "Not read: " + oversized.reason(),
                     null,
-                    null);
+                    null,
+                    Set.of());
             return new ShownRecord(
                     record.partition(), record.offset(), record.timestamp(), null, notRead, List.of(), 0, null);
         }

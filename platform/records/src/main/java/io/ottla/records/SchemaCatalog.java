@@ -61,9 +61,22 @@ public interface SchemaCatalog {
     final class Missing extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
+        private final boolean denied;
+
         /** With a message for the user. */
         public Missing(String message) {
+            this(message, false);
+        }
+
+        /** {@code denied} says that the schema may exist, but the user lacks a right. */
+        public Missing(String message, boolean denied) {
             super(message, null, false, false);
+            this.denied = denied;
+        }
+
+        /** Whether a missing right is known to be the cause. */
+        public boolean isDenied() {
+            return denied;
         }
     }
 

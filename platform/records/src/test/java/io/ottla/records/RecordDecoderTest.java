@@ -165,4 +165,15 @@ class RecordDecoderTest {
                 .extracting(Header::key)
                 .containsExactly("trace");
     }
+
+    @Test
+    void twoOriginsWithoutARetryNameNone() {
+        ConsumerRecord<byte[], byte[]> letter = TestRecords.record("invoices-dlt", null, new byte[1]);
+        letter.headers().add("kafka_dlt-original-topic", TestRecords.bytes("orders"));
+        letter.headers().add("kafka_dlt-original-topic", TestRecords.bytes("invoices"));
+
+        assertThat(DeadLetters.origin(letter)).isEmpty();
+        letter.headers().add("retry_topic-attempts", Format.INT.write("2"));
+        assertThat(DeadLetters.origin(letter)).contains("orders");
+    }
 }

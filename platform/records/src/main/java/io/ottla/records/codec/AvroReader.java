@@ -11,7 +11,9 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.schemas.SchemaLanguage;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
@@ -27,6 +29,7 @@ final class AvroReader {
     private final int length;
     private final BinaryDecoder in;
     private final DecodedSize size;
+    private final Set<String> branches = new HashSet<>();
     private long valuesLeft;
 
     private AvroReader(byte[] bytes, DecodeLimit limit) {
@@ -37,13 +40,17 @@ final class AvroReader {
     }
 
     static JsonNode read(Schema schema, byte[] bytes, DecodeLimit limit) {
+        return data(schema, bytes, limit).json();
+    }
+
+    static PlainCodec.Data data(Schema schema, byte[] bytes, DecodeLimit limit) {
         AvroReader reader = new AvroReader(bytes, limit);
         try {
             JsonNode value = reader.value(schema, 0);
             if (!reader.in.isEnd()) {
                 throw unfit("bytes are left behind the last field");
             }
-            return value;
+            return new PlainCodec.Data(value, null, reader.branches);
         } catch (EOFException e) {
             throw unfit("they end before the last field");
         } catch (IOException | AvroRuntimeException e) {
@@ -88,8 +95,12 @@ final class AvroReader {
         JsonNode value = value(branch, depth);
         boolean evident = AvroUnions.named(type, value).isEmpty()
                 && AvroUnions.candidates(type, value).indexOf(branch) == 0;
-        size.take(evident ? 0 : DecodedSize.OBJECT + DecodedSize.MEMBER);
-        return evident ? value : JsonData.NODES.objectNode().set(branch.getFullName(), value);
+        if (evident) {
+            return value;
+        }
+        size.take(DecodedSize.OBJECT + DecodedSize.MEMBER);
+        branches.add(branch.getFullName());
+        return JsonData.NODES.objectNode().set(branch.getFullName(), value);
     }
 
     private JsonNode items(Schema type, int depth) throws IOException {

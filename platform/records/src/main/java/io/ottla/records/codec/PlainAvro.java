@@ -20,11 +20,9 @@ record PlainAvro(Schema schema) implements PlainCodec {
     public Data read(ByteBuffer bytes, DecodeLimit limit) {
         byte[] all = new byte[bytes.remaining()];
         bytes.get(all);
-        return new Data(
-                schema.getType() == Schema.Type.BYTES
-                        ? AvroMeanings.ofBytes(schema, all)
-                        : AvroReader.read(schema, all, limit),
-                null);
+        return schema.getType() == Schema.Type.BYTES
+                ? new Data(AvroMeanings.ofBytes(schema, all), null)
+                : AvroReader.data(schema, all, limit);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.ottla.schemas.avro.AvroLanguage;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The data of one schema as people write it: decimals as numbers, times as dates, unions without the name of their branch. */
@@ -16,8 +17,14 @@ public interface PlainCodec {
      * Data and its type.
      *
      * @param message the full name of a Protobuf message, because a file may have several; null in other languages
+     * @param branches the members that were added to name the branch of an Avro union
      */
-    record Data(JsonNode json, @Nullable String message) {}
+    record Data(JsonNode json, @Nullable String message, Set<String> branches) {
+        /** Data that names no branch. */
+        public Data(JsonNode json, @Nullable String message) {
+            this(json, message, Set.of());
+        }
+    }
 
     /**
      * The data in the bytes behind a schema's id.

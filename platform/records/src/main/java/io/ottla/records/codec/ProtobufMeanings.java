@@ -9,13 +9,19 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the messages that stand for a decimal or a date, anywhere in a message's JSON. */
 final class ProtobufMeanings {
     private static final String DECIMAL = "confluent.type.Decimal";
     private static final String DATE = "google.type.Date";
+    private static final String TIMESTAMP = "google.protobuf.Timestamp";
+    private static final Pattern TIME = Pattern.compile(
+            "(\\d{1,4})-(\\d\\d?)-(\\d\\d?)T(([01]?\\d|2[0-3]):[0-5]?\\d:([0-5]?\\d|60)|24:00:00)([.Z+-].*)");
 
     /** Gives the JSON that replaces a message's. */
     @FunctionalInterface
@@ -85,7 +91,22 @@ final class ProtobufMeanings {
                 throw UnfitData.expected(path, "a date such as 2026-12-26", json);
             }
         }
+        if (plain && type.getFullName().equals(TIMESTAMP) && !isTime(json.asText())) {
+            throw UnfitData.at(path, "does not fit: " + json + " is no time such as 2026-12-26T10:15:30Z");
+        }
         return eachField(type, json, path, ProtobufMeanings::read);
+    }
+
+    /** The library would carry a 26th month over into the next years. */
+    private static boolean isTime(String text) {
+        Matcher parts = TIME.matcher(text);
+        try {
+            return parts.matches()
+                    && YearMonth.of(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)))
+                            .isValidDay(Integer.parseInt(parts.group(3)));
+        } catch (DateTimeException noMonth) {
+            return false;
+        }
     }
 
     private static JsonNode eachField(Descriptor type, JsonNode json, String path, Change change) {
@@ -104,11 +125,12 @@ final class ProtobufMeanings {
         return changed;
     }
 
-    /** Changes the field's message, or each one in its list or map. Protobuf's own types have mappings of their own, and stay. */
+    /** Changes the field's message, or each one in its list or map. Protobuf's own types have mappings of their own, and stay; a timestamp is passed on to be checked. */
     static JsonNode eachMessage(FieldDescriptor field, JsonNode value, String path, Change change) {
         FieldDescriptor held = field.isMapField() ? field.getMessageType().findFieldByName("value") : field;
         if (held.getJavaType() != FieldDescriptor.JavaType.MESSAGE
-                || held.getMessageType().getFullName().startsWith("google.protobuf.")) {
+                || (held.getMessageType().getFullName().startsWith("google.protobuf.")
+                        && !held.getMessageType().getFullName().equals(TIMESTAMP))) {
             return value;
         }
         Descriptor type = held.getMessageType();

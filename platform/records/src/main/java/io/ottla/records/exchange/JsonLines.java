@@ -56,8 +56,8 @@ public final class JsonLines {
                             .put("key", header.name())
                             .set("value", meant(header.value(), written.next().value())));
             ObjectNode decoding = line.putObject("decoding");
-            decoding.set("key", decoding(shown.key()));
-            decoding.set("value", decoding(shown.value()));
+            decoding.set("key", decoding(shown.key(), decoded.path("key")));
+            decoding.set("value", decoding(shown.value(), decoded.path("value")));
             LineEdits.addChecksums(line);
         }
         return JsonData.text(line);
@@ -76,7 +76,7 @@ public final class JsonLines {
         return payload.truncated() ? TextNode.valueOf(payload.wholeText(bytes)) : payload.json();
     }
 
-    private static JsonNode decoding(@Nullable Payload payload) {
+    private static JsonNode decoding(@Nullable Payload payload, JsonNode data) {
         if (payload == null) {
             return NullNode.instance;
         }
@@ -92,6 +92,7 @@ public final class JsonLines {
                     .put("version", schema.version())
                     .put("message", schema.message());
         }
+        LongNumbers.list(data, how);
         return how;
     }
 

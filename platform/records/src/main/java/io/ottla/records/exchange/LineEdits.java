@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,17 +24,21 @@ public final class LineEdits {
     }
 
     /**
-     * Refuses a line in which only the unused form of a part was edited.
+     * Refuses a line in which only the unused form of a part was edited, or whose used form has a rounded number.
      *
      * @param usesDecoded whether the decoded form is written, and not the bytes
      */
     public static void requireUsed(JsonNode line, String part, boolean usesDecoded) {
         String sums = line.path("decoding").path("checksums").path(part).asText();
         JsonNode decoded = line.path("decoded").path(part);
+        boolean sameBytes = sums.startsWith(checksum(line.path(part)));
+        boolean encodesDecoded = usesDecoded && !decoded.isMissingNode();
+        if (LongNumbers.areListed(line, part) && (encodesDecoded || !sameBytes)) {
+            LongNumbers.requireUnrounded(line, part, encodesDecoded ? decoded : document(line.path(part)));
+        }
         if (decoded.isMissingNode()) {
             return;
         }
-        boolean sameBytes = sums.startsWith(checksum(line.path(part)));
         boolean sameDecoded = sums.endsWith(checksum(decoded));
         if (sameBytes && !sameDecoded && !usesDecoded) {
             throw new UnfitData(
@@ -47,6 +52,12 @@ public final class LineEdits {
             throw new UnfitData(
                     "the field " + part + " was edited, but decoded." + part + " would be encoded; edit that instead");
         }
+    }
+
+    private static JsonNode document(JsonNode bytes) {
+        return bytes.isTextual()
+                ? JsonData.parse(bytes.asText().getBytes(UTF_8)).orElse(bytes)
+                : bytes;
     }
 
     private static String checksum(JsonNode data) {

@@ -28,6 +28,8 @@ final class Operand {
     /** Options read these as times. As text they would give a wrong order. */
     private static final Pattern AGE_OR_EPOCH = Pattern.compile("\\d+(ms|min|[smhdwSHDW])|@\\d+");
 
+    private static final Pattern OR = Pattern.compile("\\s(?i:or|\\|\\|)(\\s|$)");
+
     private static final double FEWEST_MILLIS = 1e10;
     private static final double MOST_MILLIS = 2.535e14;
 
@@ -59,6 +61,15 @@ final class Operand {
             throw new UnfitData("'" + text
                     + "' is no number such as 1000.5, and no time such as 2026-12-26 10:15; put text in quotes");
         }
+    }
+
+    /** A sentence if the value may be meant as several. */
+    Optional<String> doubt() {
+        return !quoted && OR.matcher(text).find()
+                ? Optional.of(
+                        "'" + text
+                                + "' is one value. For several, repeat the field: a = 1 or a = 2, a != 1 and a != 2. For one, put it in quotes.")
+                : Optional.empty();
     }
 
     boolean isNull() {

@@ -50,6 +50,7 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     private long undecoded;
     private long incomparable;
     private boolean metIncomparable;
+    private boolean metOpaque;
 
     /**
      * A text in the forms that it may have.
@@ -157,13 +158,15 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         metIncomparable = false;
         for (Payload keyReading : decoder.readings(record, true, shown.key())) {
             for (Payload valueReading : decoder.readings(record, false, shown.value())) {
+                // The reading of a schema comes last, and settles what a guess has left open.
+                metOpaque = false;
                 ShownRecord read = shown.with(keyReading, valueReading);
                 if (text.map(wanted -> contains(wanted, read, record)).orElse(true) && meetsConditions(read)) {
                     return true;
                 }
             }
         }
-        undecoded += shown.hasProblem() ? 1 : 0;
+        undecoded += shown.hasProblem() || metOpaque ? 1 : 0;
         incomparable += metIncomparable ? 1 : 0;
         return false;
     }
@@ -204,14 +207,18 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     }
 
     private boolean meetsConditions(ShownRecord shown) {
-        Map<String, JsonNode> parts = new HashMap<>();
+        Map<String, Condition.Data> parts = new HashMap<>();
         Predicate<Condition> holds = one -> holds(one, parts.computeIfAbsent(one.part(), name -> part(shown, name)));
         return conditions.stream()
                 .allMatch(alternatives ->
                         alternatives.stream().anyMatch(all -> all.stream().allMatch(holds)));
     }
 
-    private boolean holds(Condition condition, JsonNode data) {
+    private boolean holds(Condition condition, Condition.Data data) {
+        if (condition.needsDecoding(data)) {
+            metOpaque = true;
+            return false;
+        }
         if (!seen.contains(condition)) {
             condition.absenceIn(data).ifPresentOrElse(absence -> absences.put(condition, absence), () -> {
                 seen.add(condition);
@@ -223,14 +230,19 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         return holds;
     }
 
-    private static JsonNode part(ShownRecord shown, String name) {
-        if (!name.equals("headers")) {
-            return json(name.equals("key") ? shown.key() : shown.value());
+    private static Condition.Data part(ShownRecord shown, String name) {
+        if (name.equals("headers")) {
+            ObjectNode headers = JsonData.NODES.objectNode();
+            shown.headers()
+                    .forEach(header -> headers.withArrayProperty(header.name()).add(json(header.value())));
+            return new Condition.Data(headers, Set.of(), false, false);
         }
-        ObjectNode headers = JsonData.NODES.objectNode();
-        shown.headers()
-                .forEach(header -> headers.withArrayProperty(header.name()).add(json(header.value())));
-        return headers;
+        Payload part = name.equals("key") ? shown.key() : shown.value();
+        if (part == null || part.schema() != null || part.format().equals("json")) {
+            return new Condition.Data(json(part), part == null ? Set.of() : part.branches(), false, false);
+        }
+        return new Condition.Data(
+                part.json(), Set.of(), part.guess() != null || part.format().equals("hex"), part.problem() != null);
     }
 
     private static JsonNode json(@Nullable Payload payload) {

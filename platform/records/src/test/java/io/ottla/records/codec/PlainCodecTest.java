@@ -79,4 +79,21 @@ class PlainCodecTest {
     private static byte[] write(PlainCodec codec, String data, String message) {
         return codec.write(new PlainCodec.Data(JsonData.require(data.replace('\'', '"')), message));
     }
+
+    @Test
+    void refusesATimestampThatNoCalendarHas() {
+        PlainCodec codec = PlainCodec.of(
+                SchemaType.PROTOBUF,
+                "syntax = 'proto3'; import 'google/protobuf/timestamp.proto'; message M { repeated google.protobuf.Timestamp at = 1; }",
+                List.of(),
+                true);
+        for (String time : List.of("2026-26-12T10:15:00Z", "2026-02-31T10:15:00Z", "2026-02-03T10:75:00Z")) {
+            PlainCodec.Data data = new PlainCodec.Data(JsonData.require("{\"at\":[\"" + time + "\"]}"), null);
+
+            assertThatThrownBy(() -> codec.write(data)).hasMessageContainingAll("at[0]", time);
+        }
+        assertThat(codec.write(
+                        new PlainCodec.Data(JsonData.require("{\"at\":[\"2028-02-29T23:59:59.5+01:00\"]}"), null)))
+                .isNotEmpty();
+    }
 }

@@ -198,6 +198,40 @@ class RecordFilterTest {
                 .isInstanceOf(SchemaCatalog.Unavailable.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0x000000006302", "0x0000000063020202", "0xfffe"})
+    void aFieldOfWhatWasNotDecodedIsNotAbsent(String value) {
+        for (String where : List.of("status != DONE", "status = null")) {
+            RecordFilter filter = filter(null, null, where);
+
+            assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes(value))))
+                    .as(where)
+                    .isFalse();
+            assertThat(filter.undecoded()).isOne();
+            assertThat(filter.absentField()).isEmpty();
+        }
+    }
+
+    @Test
+    void aGuessedNumberDoesNotDifferWhereItsSchemasReadingIsEqual() {
+        RecordFilter filter = filter(null, null, "id != 8256");
+
+        assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes("0x0000000001808101"))))
+                .isFalse();
+        assertThat(filter.undecoded()).isZero();
+    }
+
+    @Test
+    void anOrWithinAValueIsRefusedOrNamed() {
+        RecordFilter filter = filter(null, null, "city = Bonn or Köln");
+
+        filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER)));
+
+        assertThat(filter.absentField().orElse("")).contains("'Bonn or Köln' is one value");
+        assertThatThrownBy(() -> filter(null, null, "city != Bonn or Köln")).hasMessageContaining("is one value");
+        assertThat(filter(null, null, "city != 'Bonn or Köln'").isEmpty()).isFalse();
+    }
+
     private RecordFilter filter(String key, String text, String where) {
         return new RecordFilter(
                 registry.decoder(), Optional.ofNullable(key), Optional.ofNullable(text), List.of(where));
