@@ -33,9 +33,10 @@ const format = await load('core/format.js');
 const { changedUrl, route } = await load('core/router.js');
 const { path, session } = await load('core/api.js');
 const { parseConnector } = await load('pages/connectors/files.js');
+const { sendMatchesBack } = await load('pages/records/bulk.js');
 const { missed } = await load('pages/records/doubts.js');
 const { headersOf } = await load('pages/records/headers.js');
-const { produceAgain } = await load('pages/records/produce.js');
+const { produceAgain, unusedSchemaNotice } = await load('pages/records/produce.js');
 const { changeCompatibility } = await load('pages/schemas/changes.js');
 const { createTopic } = await load('pages/topics/changes.js');
 const { Overlays } = await load('widgets/dialog.js');
@@ -164,4 +165,21 @@ test('a limit warns of a loss unless it is -1, also under its name for nodes', (
   const warned = (name, value) => textOf(lossNotice(name, value, 't'));
   assert.deepEqual([warned('retention.ms', '1h'), warned('log.retention.ms', undefined)], [loss, loss]);
   assert.deepEqual([warned('retention.ms', ' -1'), warned('segment.ms', '1h')], ['', '']);
+});
+
+test('the dry run of sending back names all doubts of its search', async (context) => {
+  const step = { records: [{ dead_letter_of: 't' }], offline: [], scanned: 1, undecoded: 0, incomparable: 0, guessed: 0 };
+  const doubts = { absent_field: 'No record that was read has value.staus.', unreadable: 1, deleted: 5 };
+  context.mock.method(globalThis, 'fetch', async () => Response.json({ ...step, ...doubts }));
+  sendMatchesBack('t-dlt', { from: 'beginning' });
+  assert.deepEqual((await openDialog().dryRun()).view.at(-1).map(textOf), [
+    '5 offsets went from the topic before the search got there.',
+    doubts.absent_field,
+    '1 record had a key or value that could not be decoded.',
+  ]);
+});
+
+test('a value without a schema gets a warning if the subject is hidden', () => {
+  assert.match(textOf(unusedSchemaNotice('t-value', { denied: true })), /may not see whether the subject t-value exists/);
+  assert.ok(!unusedSchemaNotice('t-value', { denied: false }));
 });

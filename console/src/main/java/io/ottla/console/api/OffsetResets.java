@@ -70,7 +70,10 @@ record OffsetResets(Backend backend) {
         ResetTarget target = target(call);
         return backend.withAdmin(call, admin -> {
             GroupReset reset = new GroupReset(admin, group, false);
-            GroupReset.Plan plan = reset.plan(partitions(call, reset), target);
+            GroupReset.Plan plan = reset.plan(
+                    partitions(call, reset),
+                    target,
+                    call.query("topic").orElse("").isEmpty());
             List<Change> changes = plan.changes().stream()
                     .map(one ->
                             new Change(one.partition().topic(), one.partition().partition(), one.from(), one.to()))

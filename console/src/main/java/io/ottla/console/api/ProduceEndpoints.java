@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -34,10 +35,12 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
     private static final int MAX_LETTERS = 500;
     private static final Duration SENDING_TIME = Duration.ofSeconds(3);
 
+    /** {@code denied} says that the caller may not know whether the subject exists. */
     record Sample(
             Payload.@Nullable Source schema,
             @Nullable String text,
-            @Nullable String problem) {}
+            @Nullable String problem,
+            boolean denied) {}
 
     record Written(int partition, long offset) {}
 
@@ -80,9 +83,12 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                             ? records.schemas(call).latest(subject)
                             : records.schemas(call)
                                     .version(subject, Parameters.count(call, "version", 1, Integer.MAX_VALUE)));
-            return new Sample(schema.source(subject, null), schema.sample(), null);
+            return new Sample(schema.source(subject, null), schema.sample(), null, false);
         } catch (SchemaCatalog.Missing missing) {
-            return new Sample(null, null, missing.getMessage());
+            boolean denied = backend.hasSchemas()
+                    && Stream.of(AclOperation.READ, AclOperation.WRITE)
+                            .noneMatch(operation -> call.rights().may(operation, AclResource.subject(subject)));
+            return new Sample(null, null, missing.getMessage(), denied);
         }
     }
 
@@ -139,7 +145,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
 
     private void sendBack(Call call, Producer<byte[], byte[]> producer, ConsumerRecord<byte[], byte[]> letter) {
         String origin = DeadLetters.origin(RecordAccess.whole(letter))
-                .orElseThrow(() -> HttpError.of(400, "No header names the topic that it came from"));
+                .orElseThrow(() -> HttpError.of(400, "Its headers name no topic that it came from, or several"));
         call.rights().require(AclOperation.WRITE, AclResource.topic(origin));
         records.send(
                 call,

@@ -128,8 +128,14 @@ final class RecordEndpoints {
         Optional<Long> beforeMs = call.query("before").isPresent()
                 ? Optional.of(Parameters.notNegative(call, "before"))
                 : Optional.empty();
+        if (from.equals("timestamp")
+                && beforeMs.filter(end -> end < search.at()).isPresent()) {
+            throw HttpError.of(400, "The end time lies before the start time");
+        }
         return backend.read(call, topic, partitions, all -> {
-            LogRanges written = beforeMs.map(all::before).orElse(all);
+            LogRanges written = beforeMs.map(
+                            timeMs -> backend.withRecords(call, reader -> search.before(reader, all, timeMs)))
+                    .orElse(all);
             LogRanges stable = written.stable();
             RecordSearch.Step step = backend.withRecords(call, reader -> search.run(reader, stable));
             Matches matches = new Matches(download, search.cursor().offsets().isEmpty());

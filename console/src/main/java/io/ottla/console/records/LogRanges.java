@@ -30,11 +30,6 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
         return new LogRanges(lookup, starts, stable);
     }
 
-    /** The same ranges up to each partition's first record at or after a time. */
-    public LogRanges before(long timeMs) {
-        return new LogRanges(lookup, starts, atTime(timeMs));
-    }
-
     /** How many offsets lie between the ends and the given ones. */
     public long offsetsBefore(Map<TopicPartition, Long> offsets) {
         return offsets.entrySet().stream()
@@ -61,7 +56,7 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
         return Math.max(starts.getOrDefault(partition, 0L), Math.min(offset, end(partition)));
     }
 
-    /** Each partition's offset at the {@code beginning}, the {@code end}, an {@code offset} or a {@code timestamp}. */
+    /** Each partition's offset at the {@code beginning}, the {@code end}, an {@code offset} or a {@code timestamp}. For a time it is only a lower bound; see {@link RecordTimes}. */
     public Map<TopicPartition, Long> locate(String place, long at) {
         return switch (place) {
             case "end" -> each(this::end);
@@ -71,7 +66,7 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
         };
     }
 
-    /** Each partition's first record at or after a time; the offset is negative if there is none. */
+    /** Each partition's first record or transaction marker at or after a time; the offset is negative if there is none. */
     Map<TopicPartition, ListOffsetsResultInfo> firstAt(Collection<TopicPartition> partitions, long timeMs) {
         return lookup.all(partitions, OffsetSpec.forTimestamp(timeMs), IsolationLevel.READ_UNCOMMITTED);
     }

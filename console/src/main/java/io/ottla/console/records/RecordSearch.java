@@ -30,19 +30,32 @@ public record RecordSearch(String from, long at, Cursor cursor, Cursor until, Re
      * @param older the cursor for {@code from=older}
      * @param skipped offsets between the cursor and the oldest match that were not searched
      * @param remaining offsets that further steps can search
+     * @param deleted offsets between the cursor and the start of the log, which a search forwards has missed
      */
     public record Progress(
-            String cursor, String until, String older, boolean more, long scanned, long skipped, long remaining) {}
+            String cursor,
+            String until,
+            String older,
+            boolean more,
+            long scanned,
+            long skipped,
+            long remaining,
+            long deleted) {}
 
     /** The matches of a step. */
     public record Step(List<ConsumerRecord<byte[], byte[]>> matches, Progress progress) {}
 
     /** Searches what lies before the first open transaction. */
     public Step run(BoundedRanges reader, LogRanges stable) {
-        boolean tail = from.equals("newest") || from.equals("end");
+        boolean tail = isTail();
         boolean older = from.equals("older");
         Map<TopicPartition, Range> ranges = new HashMap<>();
-        stable.locate(from, at).forEach((partition, start) -> ranges.put(partition, range(stable, partition, start)));
+        Map<TopicPartition, Long> starts =
+                from.equals("timestamp") ? RecordTimes.starts(reader, stable, at, cursor) : stable.locate(from, at);
+        stable.ends()
+                .keySet()
+                .forEach(partition ->
+                        ranges.put(partition, range(stable, partition, starts.getOrDefault(partition, 0L))));
         TopicSearch search = new TopicSearch(reader, ranges, tail || older, filter);
         List<ConsumerRecord<byte[], byte[]>> matches = step(search, reader);
         Map<TopicPartition, Range> rest = search.rest();
@@ -59,7 +72,26 @@ public record RecordSearch(String from, long at, Cursor cursor, Cursor until, Re
                         !tail && search.remaining() > 0,
                         search.scanned(),
                         tail ? search.remaining() : 0,
-                        tail ? before : search.remaining()));
+                        tail ? before : search.remaining(),
+                        tail || older ? 0 : deleted(stable)));
+    }
+
+    private long deleted(LogRanges logs) {
+        return logs.starts().entrySet().stream()
+                .mapToLong(start -> Math.max(
+                        0,
+                        Math.min(start.getValue(), until.at(start.getKey(), Long.MAX_VALUE))
+                                - cursor.at(start.getKey(), start.getValue())))
+                .sum();
+    }
+
+    /** The ranges up to each partition's first record at or after a time. */
+    public LogRanges before(BoundedRanges reader, LogRanges logs, long timeMs) {
+        return RecordTimes.before(reader, logs, timeMs, isTail() ? cursor : until);
+    }
+
+    private boolean isTail() {
+        return from.equals("newest") || from.equals("end");
     }
 
     private Range range(LogRanges logs, TopicPartition partition, long start) {

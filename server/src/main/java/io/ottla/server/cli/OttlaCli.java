@@ -38,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Builds the command tree and runs one command. Exit codes: 0 success, 1 failure, 2 invalid usage. */
 public final class OttlaCli {
@@ -119,12 +120,26 @@ public final class OttlaCli {
     }
 
     int execute(String... arguments) {
-        int exitCode = root.execute(arguments);
+        int exitCode = root.execute(withLiteralValues(arguments));
         root.getOut().flush();
         Optional<String> failure = StandardOutput.failure(console.out());
         failure.ifPresent(cause -> console.err()
                 .println("ottla: cannot write to standard output: " + cause + "; the output is incomplete"));
         return failure.isPresent() && exitCode == 0 ? CommandLine.ExitCode.SOFTWARE : exitCode;
+    }
+
+    /** picocli reads {@code @name} as a file of arguments, and {@code @@name} as text. The value of an option is text. */
+    private String[] withLiteralValues(String... arguments) {
+        String[] escaped = arguments.clone();
+        CommandLine command = root;
+        for (int at = 1; at < arguments.length; at++) {
+            command = command.getSubcommands().getOrDefault(arguments[at - 1], command);
+            OptionSpec option = command.getCommandSpec().optionsMap().get(arguments[at - 1]);
+            if (option != null && option.arity().min() > 0 && arguments[at].matches("(?s)@[^@].*")) {
+                escaped[at] = "@" + arguments[at];
+            }
+        }
+        return escaped;
     }
 
     /** The log of a command; commands that run a node put the node's in its place. */

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SafeCommandsTest {
     private static final String DOUBTFUL_SEARCH = " --where at>2026-01-01~or~prcie=1";
     private static final List<String> DOUBTS = List.of(
-            "ottla: No record that was read has value.prcie.",
+            "ottla: No record that was read has value.prcie; one has at there.",
             "ottla: 1 record could not be decoded, and may match after all",
             "ottla: in 1 record a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
 

@@ -93,11 +93,12 @@ public record GroupPositions(
             changeShared(admin, set, deleted);
             return;
         }
-        if (!set.isEmpty()) {
-            KafkaResults.result(commit(admin, group, false, set));
-        }
+        // The deletion needs a further right. It goes first, so that its refusal leaves everything as it was.
         if (!deleted.isEmpty()) {
             KafkaResults.result(admin.deleteConsumerGroupOffsets(group, deleted).all());
+        }
+        if (!set.isEmpty()) {
+            KafkaResults.result(commit(admin, group, false, set));
         }
     }
 

@@ -1,16 +1,22 @@
 package io.ottla.admin.group;
 
 import io.ottla.admin.Partitions;
+import io.ottla.admin.Visibility;
+import io.ottla.clients.KafkaResults;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Plans new offsets for a group. It knows the group as it was when it was made, and changes nothing. Blocks. */
@@ -23,8 +29,12 @@ public final class GroupReset {
     /** What one partition's offset is and will be. {@code from} is null without a commit. */
     public record Change(TopicPartition partition, @Nullable Long from, long to) {}
 
-    /** The changes in the order of their partitions, and what the operator should know before they are made. */
-    public record Plan(List<Change> changes, List<String> warnings) {}
+    /**
+     * The changes in the order of their partitions, and what the operator should know before they are made.
+     *
+     * @param denial why the caller may not make them; it is also among the warnings
+     */
+    public record Plan(List<Change> changes, List<String> warnings, Optional<String> denial) {}
 
     /** {@code sharedIfNew} says whether a group that does not exist becomes a share group. */
     public GroupReset(Admin admin, String group, boolean sharedIfNew) {
@@ -57,8 +67,38 @@ public final class GroupReset {
                 .toList();
     }
 
-    /** The plan for these partitions, which must exist and have leaders. */
-    public Plan plan(List<TopicPartition> partitions, ResetTarget target) {
+    /** A sentence if ACLs may hide some of a group's topics from the caller. */
+    public static Optional<String> hiddenTopics(Admin admin) {
+        return Visibility.ofAllTopics(admin)
+                ? Optional.empty()
+                : Optional.of("ACLs may hide topics from you. A group's offsets in those are left out.");
+    }
+
+    /** A sentence if the caller may not move offsets in some of these topics. A broker would refuse those, and move the others. */
+    public static Optional<String> denial(Admin admin, Collection<TopicPartition> partitions) {
+        List<String> topics =
+                partitions.stream().map(TopicPartition::topic).distinct().toList();
+        List<String> denied = KafkaResults.result(
+                        admin.describeTopics(topics, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                                .allTopicNames())
+                .values()
+                .stream()
+                .filter(topic -> topic.authorizedOperations() != null
+                        && !topic.authorizedOperations().contains(AclOperation.READ))
+                .map(TopicDescription::name)
+                .sorted()
+                .toList();
+        return denied.isEmpty()
+                ? Optional.empty()
+                : Optional.of("To move these offsets, you need READ on " + String.join(", ", denied) + ".");
+    }
+
+    /**
+     * The plan for these partitions, which must exist and have leaders.
+     *
+     * @param allTopics whether they are meant to be all of the group's
+     */
+    public Plan plan(List<TopicPartition> partitions, ResetTarget target, boolean allTopics) {
         Partitions.requireLeaders(admin, partitions);
         Map<TopicPartition, Long> starts = Partitions.offsets(admin, partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = Partitions.offsets(admin, partitions, OffsetSpec.latest());
@@ -80,9 +120,14 @@ public final class GroupReset {
         }
         Map<TopicPartition, Long> stable =
                 Partitions.offsets(admin, partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
-        return new Plan(
-                changes,
-                warnings(changes.stream().anyMatch(one -> one.to() > stable.getOrDefault(one.partition(), one.to()))));
+        List<String> warnings =
+                warnings(changes.stream().anyMatch(one -> one.to() > stable.getOrDefault(one.partition(), one.to())));
+        if (allTopics) {
+            hiddenTopics(admin).ifPresent(warnings::add);
+        }
+        Optional<String> denial = denial(admin, partitions);
+        denial.ifPresent(warnings::add);
+        return new Plan(changes, warnings, denial);
     }
 
     private List<String> warnings(boolean skipsTransaction) {

@@ -1,6 +1,7 @@
 package io.ottla.server.cli.group;
 
 import io.ottla.admin.group.DescribedGroup;
+import io.ottla.admin.group.GroupReset;
 import io.ottla.admin.group.QueueCounts;
 import io.ottla.admin.group.StreamsTopics;
 import io.ottla.clients.ClusterClients;
@@ -61,6 +62,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
                         group.isShared() ? jobs(name) : List.of()));
             }
             output.print(console.out(), groups, out -> groups.forEach(group -> group.print(out)));
+            GroupReset.hiddenTopics(admin).ifPresent(console.err()::println);
         }
         return 0;
     }

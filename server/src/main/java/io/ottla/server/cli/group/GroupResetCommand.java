@@ -16,7 +16,7 @@ import io.ottla.server.cli.topic.Topics;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.LocalDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -98,7 +98,7 @@ final class GroupResetCommand implements Callable<Integer> {
             reset.group().ifPresent(found -> Groups.requireIdle(found, shared));
             GroupPositions positions = reset.positions();
             GroupReset.Plan plan =
-                    reset.plan(partitions(admin, allTopics ? whole(reset.topics()) : selections), target);
+                    reset.plan(partitions(admin, allTopics ? whole(reset.topics()) : selections), target, allTopics);
             List<Move> moves = plan.changes().stream()
                     .map(one ->
                             new Move(one.partition().topic(), one.partition().partition(), one.from(), one.to()))
@@ -108,30 +108,19 @@ final class GroupResetCommand implements Callable<Integer> {
             }
             plan.warnings().forEach(console.err()::println);
             if (execute) {
+                if (plan.denial().isPresent()) {
+                    throw Groups.denied();
+                }
                 cluster.name().announce(console);
-                keep(moves, positions);
+                Map<TopicPartition, @Nullable Long> next = new LinkedHashMap<>();
+                moves.forEach(move -> next.put(move.topicPartition(), move.newOffset()));
+                UndoFile.before(admin, positions, next)
+                        .save(undoFile == null ? UndoFile.named(group) : undoFile, cluster, console);
                 positions.change(admin, offsets(moves), Set.of());
             }
             output.print(console.out(), moves, out -> print(out, moves, positions.shared()));
         }
         return 0;
-    }
-
-    /** Saves the current offsets before they are changed. */
-    private void keep(List<Move> moves, GroupPositions positions) {
-        Path file = undoFile == null ? UndoFile.named(group, LocalDateTime.now(Clock.systemUTC())) : undoFile;
-        new UndoFile(
-                        group,
-                        moves.stream()
-                                .map(move -> UndoFile.Was.of(
-                                        move.topicPartition(),
-                                        positions.offsets().get(move.topicPartition())))
-                                .toList(),
-                        positions.shared() ? true : null)
-                .write(file);
-        console.err()
-                .println("Saved the previous offsets. Restore them with: "
-                        + cluster.command("group", "undo", file.toAbsolutePath().toString(), "--execute"));
     }
 
     private List<TopicSelection> whole(List<String> names) {

@@ -2,6 +2,7 @@ package io.ottla.server.cli.group;
 
 import io.ottla.admin.group.DescribedGroup;
 import io.ottla.admin.group.GroupPositions;
+import io.ottla.admin.group.GroupReset;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
@@ -30,6 +31,11 @@ final class Groups {
         described.ifPresent(found -> requireIdle(found, shared));
         return GroupPositions.read(
                 admin, group, described.map(DescribedGroup::isShared).orElse(shared));
+    }
+
+    /** The failure that follows {@link GroupReset#denial}. */
+    static CommandFailure denied() {
+        return new CommandFailure("access denied; no offset was changed");
     }
 
     static void requireIdle(DescribedGroup group, boolean shared) {

@@ -3,18 +3,26 @@ package io.ottla.server.cli.group;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.ottla.admin.group.GroupPositions;
+import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.cli.options.ClusterOptions;
+import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.JsonOutput;
 import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -24,30 +32,34 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group whose
  * @param offsets of each partition that was moved
- * @param shareGroup true for a share group; otherwise absent, so that earlier releases can read the file
+ * @param shareGroup true for a share group; otherwise absent
+ * @param clusterId absent in the files of 0.2.0, which have no new offsets either
  */
 record UndoFile(
         String group,
         List<Was> offsets,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean shareGroup) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean shareGroup,
+        @Nullable String clusterId) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
-    /** What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata. */
+    /** What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata. {@code newOffset} took its place. */
     record Was(
             String topic,
             @JsonProperty(required = true) int partition,
             @JsonProperty(required = true) @Nullable Long committedOffset,
             @Nullable Integer leaderEpoch,
-            @Nullable String metadata) {
-        static Was of(TopicPartition partition, @Nullable OffsetAndMetadata committed) {
+            @Nullable String metadata,
+            @Nullable Long newOffset) {
+        static Was of(TopicPartition partition, @Nullable OffsetAndMetadata committed, @Nullable Long newOffset) {
             return committed == null
-                    ? new Was(partition.topic(), partition.partition(), null, null, null)
+                    ? new Was(partition.topic(), partition.partition(), null, null, null, newOffset)
                     : new Was(
                             partition.topic(),
                             partition.partition(),
                             committed.offset(),
                             committed.leaderEpoch().orElse(null),
-                            committed.metadata());
+                            committed.metadata(),
+                            newOffset);
         }
 
         TopicPartition topicPartition() {
@@ -62,13 +74,26 @@ record UndoFile(
         }
     }
 
+    /** The offsets of a group that is about to get the {@code next} ones. */
+    static UndoFile before(Admin admin, GroupPositions positions, Map<TopicPartition, @Nullable Long> next) {
+        List<Was> offsets = new ArrayList<>();
+        next.forEach((partition, offset) ->
+                offsets.add(Was.of(partition, positions.offsets().get(partition), offset)));
+        return new UndoFile(
+                positions.group(),
+                offsets,
+                positions.shared() ? true : null,
+                Await.result(admin.describeCluster().clusterId()));
+    }
+
     /** A file in the working folder, named after the group as far as names of files go. */
-    static Path named(String group, LocalDateTime now) {
+    static Path named(String group) {
+        LocalDateTime now = LocalDateTime.now(Clock.systemUTC());
         return Path.of("undo-" + group.replaceAll("[^A-Za-z0-9._-]", "_") + "-" + TIME.format(now) + ".json");
     }
 
-    /** Writes it to a file that is not there yet. */
-    void write(Path file) {
+    /** Writes it to a file that is not there yet, and says how to use it. */
+    void save(Path file, ClusterOptions cluster, Console console) {
         try {
             Files.writeString(file, JsonOutput.text(this), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         } catch (IOException e) {
@@ -77,6 +102,9 @@ record UndoFile(
                             + "): choose another with --undo-file",
                     e);
         }
+        console.err()
+                .println("Saved the previous offsets. Restore them with: "
+                        + cluster.command("group", "undo", file.toAbsolutePath().toString(), "--execute"));
     }
 
     /** Reads one. */

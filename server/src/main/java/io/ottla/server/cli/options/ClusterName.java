@@ -12,8 +12,13 @@ public record ClusterName(Optional<String> profile, String address) {
 
     /** Names it before something is destroyed. A script without a profile has typed the address, and gets no further line. */
     public void announce(Console console) {
+        announce(console, "");
+    }
+
+    /** The same behind another sentence. */
+    public void announce(Console console, String before) {
         if (console.errIsTerminal() || profile.isPresent()) {
-            console.err().println(sentence());
+            console.err().println(before + sentence());
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -48,8 +47,10 @@ public final class ClusterOptions {
         if (bootstrap == null && credentials.brokers().isEmpty()) {
             throw new UsageError("name the brokers with --bootstrap HOST:PORT");
         }
-        if (!credentials.fitsProfile(bootstrap())) {
-            settings.keySet().removeAll(Set.of(Profiles.URL, Profiles.REGISTRY));
+        for (String name : List.of(Profiles.URL, Profiles.REGISTRY)) {
+            if (!credentials.fits(name, bootstrap())) {
+                settings.remove(name);
+            }
         }
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrap());
         // The profile is used from other folders.

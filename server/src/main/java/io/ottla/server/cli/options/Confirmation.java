@@ -31,7 +31,7 @@ public final class Confirmation {
         if (yes) {
             return;
         }
-        if (!console.errIsTerminal()) {
+        if (!console.errIsTerminal() || !console.inIsTerminal()) {
             throw new UsageError("nothing was changed; confirm at a terminal, or add --yes");
         }
         console.err().print("Type " + Words.oneLine(name) + " to go on: ");

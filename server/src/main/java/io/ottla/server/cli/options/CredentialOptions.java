@@ -51,6 +51,7 @@ public final class CredentialOptions {
 
     private boolean usesVariables = true;
     private Set<String> brokersOfProfile = Set.of();
+    private Set<String> namesInConfig = Set.of();
     private @Nullable Map<String, String> settings;
 
     void ignoreVariables() {
@@ -80,9 +81,18 @@ public final class CredentialOptions {
                 .collect(Collectors.toSet());
     }
 
-    /** An address in the user's file, unless it is the profile's and the command has other brokers. */
+    /** An address in the user's file, unless the command has other brokers than that file. */
     Optional<String> address(String name, Optional<String> brokers) {
-        return setting(name).filter(found -> brokers.map(this::fitsProfile).orElse(true));
+        return setting(name)
+                .filter(found -> brokers.map(given -> fits(name, given)).orElse(true));
+    }
+
+    /** False if these brokers replace those of the file that has a setting. */
+    boolean fits(String name, String brokers) {
+        Optional<String> own = brokers();
+        return namesInConfig.contains(name)
+                ? own.isEmpty() || !Collections.disjoint(hosts(own.get()), hosts(brokers))
+                : fitsProfile(brokers);
     }
 
     /** The Kafka client settings. They are read once, so that a command prompts once. */
@@ -114,7 +124,10 @@ public final class CredentialOptions {
     List<String> arguments() {
         List<String> arguments = new ArrayList<>();
         profile().ifPresent(name -> arguments.addAll(List.of("--profile", name)));
-        addFile(arguments, "--client-config", clientConfig);
+        addFile(
+                arguments,
+                "--client-config",
+                variable("OTTLA_CLIENT_CONFIG").map(Path::of).orElse(clientConfig));
         if (login != null) {
             arguments.addAll(List.of("--login", login));
         }
@@ -166,6 +179,7 @@ public final class CredentialOptions {
         }
         if (login != null) {
             ClientSecurity.addLogin(all, login, Passwords.existing(login, "--login-password-file", passwordFile));
+            RegistryAccess.replaceLogin(all);
         }
         if (ClientSecurity.usesSasl(all)) {
             Optional.ofNullable(all.get(ClientSecurity.JAAS)).ifPresent(ClientSecurity::loginOptions);
@@ -182,10 +196,13 @@ public final class CredentialOptions {
         Map<String, String> all = new HashMap<>();
         profile().ifPresent(name -> all.putAll(Profiles.ofUser().read(name)));
         brokersOfProfile = hosts(all.getOrDefault(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, ""));
-        inherited.ifPresent(file -> all.putAll(readProperties("OTTLA_CLIENT_CONFIG", Path.of(file))));
-        if (clientConfig != null) {
-            all.putAll(readProperties("--client-config", clientConfig));
-        }
+        Map<String, String> config = clientConfig != null
+                ? readProperties("--client-config", clientConfig)
+                : inherited
+                        .map(file -> readProperties("OTTLA_CLIENT_CONFIG", Path.of(file)))
+                        .orElse(Map.of());
+        namesInConfig = config.keySet();
+        all.putAll(config);
         return all;
     }
 

@@ -64,7 +64,7 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
             }
             if (failure.getCause() instanceof RegistryException refusal
                     && (refusal.errorCode() == 403 || refusal.errorCode() / 100 == 403)) {
-                throw new Missing(String.valueOf(refusal.getMessage()));
+                throw new Missing(String.valueOf(refusal.getMessage()), true);
             }
             throw new Unavailable(String.valueOf(failure.getMessage()), failure);
         }

@@ -9,6 +9,7 @@ import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -53,6 +54,16 @@ public final class RegistryAccess {
         return user.isEmpty() && token.isEmpty() && tls.isEmpty()
                 ? Optional.empty()
                 : Optional.of(RegistryCredentials.of(user, token, tls.isEmpty() ? file.settings() : tls));
+    }
+
+    /** Takes the registry's own credentials out of a client config, so that the Kafka client's login counts there too. */
+    static void replaceLogin(Map<String, String> settings) {
+        boolean had = settings.keySet().removeAll(List.of(USER, TOKEN, PREFIX + USER, PREFIX + TOKEN));
+        settings.computeIfPresent(Profiles.REGISTRY, (name, urls) -> urls.replaceAll("//[^/]*@", "//"));
+        // A registry with its own TLS settings gets only the login that the file names for it.
+        if (had && settings.keySet().stream().anyMatch(name -> name.startsWith(PREFIX + SSL))) {
+            ClientSecurity.userInfo(settings).ifPresent(login -> settings.put(USER, login));
+        }
     }
 
     /** The settings without the prefix that sets them apart from those of a client's own connection. */

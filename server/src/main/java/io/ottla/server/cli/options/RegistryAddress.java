@@ -90,9 +90,13 @@ public final class RegistryAddress {
                 .or(() -> credentials.address(Profiles.URL, brokers));
         Predicate<String> isLocal =
                 credentials.profile().isPresent() ? ClusterOptions.DEFAULT_BOOTSTRAP::equals : BrokerProbe::isLoopback;
+        if (credentials.setting(IN_FILE).isPresent()) {
+            isLocal = isLocal.and(address -> address.endsWith(":9092"));
+        }
         if (named.isEmpty() && brokers.isPresent() && !isLocal.test(brokers.get())) {
             throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
-                    + " is not known; name it with --url URL, or with " + IN_FILE + " in the client config");
+                    + " is not known; name it with --url URL, or with " + IN_FILE
+                    + " in a client config for those brokers");
         }
         return credentials.url(named.orElse(null));
     }

@@ -2,6 +2,7 @@ package io.ottla.server.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.serdes.registry.RegistryConnection;
+import io.ottla.server.cli.command.UsageError;
 import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 
@@ -35,8 +36,11 @@ public final class RegistryOptions {
         return address.name(credentials);
     }
 
-    /** A name as one segment of a path. */
+    /** A name as one segment of a path. An empty one is refused, because that path names the whole collection. */
     public static String part(String name) {
+        if (name.isEmpty()) {
+            throw new UsageError("a name is empty; check the variables in the command");
+        }
         return RegistryConnection.encode(name);
     }
 

@@ -8,6 +8,7 @@ import io.ottla.records.search.RecordFilter;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.RegistryAddress;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,7 +80,10 @@ final class DecodingOptions {
                         descriptors.message(false, message).orElse(null));
     }
 
-    RecordFilter filter(RecordDecoder decoder) {
+    RecordFilter filter(RecordDecoder decoder, PrintStream err) {
+        if (where.stream().anyMatch(String::isBlank)) {
+            err.println("ottla: --where is empty, and holds for every record");
+        }
         try {
             return new RecordFilter(decoder, Optional.ofNullable(key), Optional.ofNullable(text), where);
         } catch (UnfitData e) {

@@ -6,6 +6,7 @@ import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.RegistryAddress;
@@ -115,6 +116,11 @@ final class EncodingOptions {
             return new SubjectEncoder(
                     registry.catalog(cluster), name, key ? keyVersion : version, key ? null : message);
         } catch (SchemaCatalog.Missing missing) {
+            if (missing.isDenied()) {
+                throw new CommandFailure(
+                        missing.getMessage() + "; an administrator can grant it with '" + Launcher.name() + " acl add'",
+                        missing);
+            }
             throw new CommandFailure(
                     missing.getMessage() + ";"
                             + ((key ? keyVersion : version) == null ? registry.proposal(cluster, name) : "")

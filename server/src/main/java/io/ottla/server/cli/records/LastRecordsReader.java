@@ -1,7 +1,6 @@
 package io.ottla.server.cli.records;
 
 import io.ottla.server.cli.command.Present;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +17,7 @@ import org.apache.kafka.common.TopicPartition;
  * gaps), so each partition is read from further and further back until enough were found or its start is reached.
  */
 final class LastRecordsReader {
-    private static final Duration POLL = Duration.ofMillis(500);
+
     private static final int WIDENING = 8;
 
     private final Consumer<byte[], byte[]> consumer;
@@ -68,14 +67,13 @@ final class LastRecordsReader {
             consumer.seek(partition, from(partition, span));
             last.put(partition, new ArrayDeque<>());
         }
-        while (partitions.stream().anyMatch(this::isBeforeEnd)) {
-            for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-                TopicPartition partition = new TopicPartition(record.topic(), record.partition());
-                if (record.offset() < Present.in(ends, partition)) {
-                    keep(Present.in(last, partition), record, count);
-                }
+        PollsToEnd polls = new PollsToEnd(consumer, ends);
+        while (polls.hasMore()) {
+            for (ConsumerRecord<byte[], byte[]> record : polls.next()) {
+                keep(Present.in(last, new TopicPartition(record.topic(), record.partition())), record, count);
             }
         }
+        consumer.resume(partitions);
         last.forEach((partition, records) -> found.put(partition, List.copyOf(records)));
     }
 
@@ -84,9 +82,5 @@ final class LastRecordsReader {
             last.removeFirst();
         }
         last.addLast(record);
-    }
-
-    private boolean isBeforeEnd(TopicPartition partition) {
-        return consumer.position(partition) < Present.in(ends, partition);
     }
 }

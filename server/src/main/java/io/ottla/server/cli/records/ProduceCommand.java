@@ -20,6 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.IntSupplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -120,35 +122,64 @@ public final class ProduceCommand implements Callable<Integer> {
         RecordParser parser =
                 new RecordParser(topic, partition, keySeparator, nullMarker, KeyValues.parseAll("--header", headers));
         cluster.requireBroker();
-        RecordLines records = new RecordLines(parser, replay, encoding, cluster, topic);
-        ProduceProgress progress = new ProduceProgress(console, topic, quiet);
+        RecordLines records = new RecordLines(parser, replay, encoding, cluster, topic, console.err());
         Map<String, Object> settings = producerSettings();
+        boolean acknowledged = !"0"
+                .equals(String.valueOf(settings.get(ProducerConfig.ACKS_CONFIG)).strip());
+        ProduceProgress progress = new ProduceProgress(console, topic, quiet, acknowledged);
         boolean compressed = !"none".equals(settings.get(ProducerConfig.COMPRESSION_TYPE_CONFIG));
         try (InputStream in = input();
                 KafkaProducer<byte @Nullable [], byte @Nullable []> producer =
                         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            requireTopic(producer);
+            if (!replay.sendsBack()) {
+                partitions(producer);
+            }
             LineSource lines = new LineSource(binary ? in : TextStreams.withoutMark(in), LINE_BYTES_MAX);
             BatchGuard guard =
                     new BatchGuard(producer, progress, compressed, () -> Topics.maxMessageBytes(cluster, topic));
-            sendAll(lines, parser, records, guard, progress);
+            sendAll(lines, parser, records, guard, progress, () -> partitions(producer));
         }
         progress.end();
+        if (replay.sendsBack()) {
+            endSendingBack(records);
+        }
+        return 0;
+    }
+
+    private void endSendingBack(RecordLines records) {
         if (records.ofOtherTopics() > 0) {
             console.err()
                     .println("ottla: left out " + Words.count(records.ofOtherTopics(), "dead letter")
                             + " from other topics");
         }
-        return 0;
+        boolean sentNone = partitions == 0;
+        if (records.withoutOrigin() > 0) {
+            String remark = "left out " + Words.count(records.withoutOrigin(), "record")
+                    + " whose headers name no origin, or several";
+            if (sentNone) {
+                throw new CommandFailure(remark);
+            }
+            console.err().println("ottla: " + remark);
+        }
+        if (sentNone) {
+            try (Admin admin = cluster.admin()) {
+                Topics.describe(cluster, admin, List.of(topic));
+            }
+        }
     }
 
     private void sendAll(
-            LineSource lines, RecordParser parser, RecordLines records, BatchGuard guard, ProduceProgress progress) {
+            LineSource lines,
+            RecordParser parser,
+            RecordLines records,
+            BatchGuard guard,
+            ProduceProgress progress,
+            IntSupplier partitions) {
         try {
             for (Optional<byte[]> line = lines.next();
                     line.isPresent() && progress.failure().isEmpty();
                     line = lines.next()) {
-                send(line.get(), lines.number(), records, guard);
+                send(line.get(), lines.number(), records, guard, partitions);
                 if (records.sendsBytes() && !binary && !quiet && !parser.skips(line.get())) {
                     warn(line.get(), lines.number(), parser);
                 }
@@ -164,15 +195,9 @@ public final class ProduceCommand implements Callable<Integer> {
         });
     }
 
-    private void send(byte[] line, long number, RecordLines records, BatchGuard guard) {
+    private static void send(byte[] line, long number, RecordLines records, BatchGuard guard, IntSupplier partitions) {
         try {
-            boolean warned = records.movedKeys();
-            records.parse(line, partitions).ifPresent(guard::send);
-            if (!warned && records.movedKeys()) {
-                console.err()
-                        .println("ottla: the key of line " + number + " chooses another partition than the line names,"
-                                + " so it replaces no record there; --keep-partition keeps the partitions");
-            }
+            records.parse(line, number, partitions).ifPresent(guard::send);
         } catch (CommandFailure e) {
             throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
         }
@@ -193,14 +218,18 @@ public final class ProduceCommand implements Callable<Integer> {
         }
     }
 
-    /** Asks for the topic first, which is also what makes the broker create it. */
-    private void requireTopic(KafkaProducer<?, ?> producer) {
+    /** The first call asks for the topic, which is also what makes the broker create it. */
+    private int partitions(KafkaProducer<?, ?> producer) {
+        if (partitions > 0) {
+            return partitions;
+        }
         try {
             partitions = producer.partitionsFor(topic).size();
             if (partition != null && (partition < 0 || partition >= partitions)) {
                 throw new CommandFailure(
                         "topic '" + topic + "' has partitions 0 to " + (partitions - 1) + ", but no " + partition);
             }
+            return partitions;
         } catch (TimeoutException e) {
             throw new CommandFailure(
                     "topic '" + topic + "' does not exist and the broker did not create it; create it with: "

@@ -25,13 +25,15 @@ final class ProduceProgress {
     private final Console console;
     private final String topic;
     private final boolean quiet;
+    private final boolean acknowledged;
     private final long startedNanos = System.nanoTime();
     private final LongAdder records = new LongAdder();
     private final LongAdder bytes = new LongAdder();
     private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
     private long reportedNanos = startedNanos;
 
-    ProduceProgress(Console console, String topic, boolean quiet) {
+    ProduceProgress(Console console, String topic, boolean quiet, boolean acknowledged) {
+        this.acknowledged = acknowledged;
         this.console = console;
         this.topic = topic;
         this.quiet = quiet;
@@ -77,7 +79,8 @@ final class ProduceProgress {
 
     private String summary() {
         double seconds = (System.nanoTime() - startedNanos) / NANOS_PER_SECOND;
-        String amount = Words.count(records.sum(), "record") + " to " + topic + " in " + Words.seconds(seconds);
+        String amount = Words.count(records.sum(), "record") + " to " + topic + " in " + Words.seconds(seconds)
+                + (acknowledged ? "" : ", sent but not acknowledged");
         boolean telling = records.sum() >= RECORDS_FOR_RATE;
         return telling ? amount + ", " + Words.bytes((long) (bytes.sum() / seconds)) + "/s" : amount;
     }

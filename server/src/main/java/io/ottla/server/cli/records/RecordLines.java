@@ -4,12 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ottla.records.DeadLetters;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
+import io.ottla.records.exchange.JsonLines;
 import io.ottla.schemas.Framing;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.ClusterOptions;
+import java.io.PrintStream;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +30,19 @@ final class RecordLines {
     private final String topic;
     private final Optional<EncodingOptions.Encoder> keys;
     private final Optional<EncodingOptions.Encoder> values;
+    private final PrintStream err;
+    private final Set<String> warned = new HashSet<>();
     private long ofOtherTopics;
-    private boolean movedKeys;
+    private long withoutOrigin;
 
     RecordLines(
-            RecordParser parser, ReplayOptions replay, EncodingOptions encoding, ClusterOptions cluster, String topic) {
+            RecordParser parser,
+            ReplayOptions replay,
+            EncodingOptions encoding,
+            ClusterOptions cluster,
+            String topic,
+            PrintStream err) {
+        this.err = err;
         this.parser = parser;
         this.replay = replay;
         this.encoding = encoding;
@@ -40,18 +56,19 @@ final class RecordLines {
         return !replay.isOn() && values.isEmpty();
     }
 
-    /** How many dead letters were left out. */
+    /** How many dead letters were left out because they came from another topic. */
     long ofOtherTopics() {
         return ofOtherTopics;
     }
 
-    /** Whether a record of this topic has gone back to it in another partition than its line names. */
-    boolean movedKeys() {
-        return movedKeys;
+    /** How many records were left out because their origin is unknown. */
+    long withoutOrigin() {
+        return withoutOrigin;
     }
 
-    /** Empty if the line is left out. */
-    Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(byte[] line, int partitions) {
+    /** Empty if the line is left out. Only a line that is not asks for the count of {@code partitions}. */
+    Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(
+            byte[] line, long number, IntSupplier partitions) {
         if (parser.skips(line) || (!sendsBytes() && new String(line, UTF_8).isBlank())) {
             return Optional.empty();
         }
@@ -60,15 +77,44 @@ final class RecordLines {
                 return Optional.of(encoded(parser.parse(line), MissingNode.getInstance()));
             }
             JsonNode json = JsonData.require(EncodingOptions.text(line));
-            Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> record =
-                    replay.parse(json, topic, partitions, encoding);
-            ofOtherTopics += record.isEmpty() ? 1 : 0;
-            record = record.map(parser::withOptions).map(plain -> encoded(plain, json.path("decoding")));
-            movedKeys |= record.filter(one -> leavesItsPartition(one, json, partitions))
-                    .isPresent();
-            return record;
+            ConsumerRecord<byte[], byte[]> read = JsonLines.read(json);
+            if (replay.sendsBack() && !isLetterOfTopic(read)) {
+                return Optional.empty();
+            }
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record = encoded(
+                    parser.withOptions(replay.parse(json, read, topic, partitions.getAsInt(), encoding)),
+                    json.path("decoding"));
+            warn(record, json, number, partitions.getAsInt());
+            return Optional.of(record);
         } catch (UnfitData unfit) {
             throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);
+        }
+    }
+
+    private boolean isLetterOfTopic(ConsumerRecord<byte[], byte[]> letter) {
+        Optional<String> origin = DeadLetters.origin(letter);
+        boolean own = origin.filter(topic::equals).isPresent();
+        withoutOrigin += origin.isEmpty() ? 1 : 0;
+        ofOtherTopics += origin.isPresent() && !own ? 1 : 0;
+        return own;
+    }
+
+    /** Each kind of warning comes once. */
+    private void warn(
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, JsonNode line, long number, int partitions) {
+        if (leavesItsPartition(record, line, partitions) && warned.add("partition")) {
+            err.println("ottla: the key of line " + number + " chooses another partition than the line names,"
+                    + " so it replaces no record there; --keep-partition keeps the partitions");
+        }
+        for (boolean key : List.of(true, false)) {
+            String part = key ? "key" : "value";
+            JsonNode id = line.path("decoding").path(part).path("schemaId");
+            // A dead letter returns within its own cluster.
+            if (id.isInt() && !encoding.usesSchema(key) && !replay.sendsBack() && warned.add(part)) {
+                err.println("ottla: the " + part + " of line " + number + " keeps its schema id " + id
+                        + ", which holds only in the registry that it came from; " + (key ? "--key-schema" : "--schema")
+                        + " encodes it anew");
+            }
         }
     }
 

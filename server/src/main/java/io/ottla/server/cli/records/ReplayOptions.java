@@ -7,7 +7,6 @@ import io.ottla.records.codec.UnfitData;
 import io.ottla.records.exchange.JsonLines;
 import io.ottla.records.exchange.LineEdits;
 import io.ottla.server.cli.command.UsageError;
-import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
@@ -42,20 +41,18 @@ final class ReplayOptions {
         return json;
     }
 
+    boolean sendsBack() {
+        return sendBack;
+    }
+
     /**
-     * The record of a line; empty for a dead letter of another topic.
+     * The record of a line.
      *
+     * @param read what {@link JsonLines#read} gives for the line
      * @param schemas a key or value that it encodes is taken from the line's decoded data, if there is any
      */
-    Optional<ProducerRecord<byte @Nullable [], byte @Nullable []>> parse(
-            JsonNode line, String topic, int partitions, EncodingOptions schemas) {
-        ConsumerRecord<byte[], byte[]> read = JsonLines.read(line);
-        if (sendBack
-                && !DeadLetters.origin(read)
-                        .orElseThrow(() -> new UnfitData("no header names the topic that the record came from"))
-                        .equals(topic)) {
-            return Optional.empty();
-        }
+    ProducerRecord<byte @Nullable [], byte @Nullable []> parse(
+            JsonNode line, ConsumerRecord<byte[], byte[]> read, String topic, int partitions, EncodingOptions schemas) {
         if (keepPartition && (read.partition() < 0 || read.partition() >= partitions)) {
             throw new UnfitData("the field 'partition' must be one of the topic's, 0 to " + (partitions - 1));
         }
@@ -66,13 +63,13 @@ final class ReplayOptions {
                 ? DeadLetters.restored(read, topic, partitions)
                 : new ProducerRecord<>(
                         topic, keepPartition ? read.partition() : null, read.key(), read.value(), read.headers());
-        return Optional.of(new ProducerRecord<>(
+        return new ProducerRecord<>(
                 topic,
                 record.partition(),
                 keepTime && read.timestamp() >= 0 ? read.timestamp() : null,
                 data(line, "key", record.key(), schemas.usesSchema(true)),
                 data(line, "value", record.value(), schemas.usesSchema(false)),
-                record.headers()));
+                record.headers());
     }
 
     private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
@@ -89,6 +86,9 @@ final class ReplayOptions {
                     + " print the records again with 'tail --" + part + "-as schema'"
                     + (decoding.has("schemaId") ? "" : " or 'tail --" + part + "-as " + format + "'"));
         }
-        return forSchema && written != null && !decoded.isMissingNode() ? JsonData.bytes(decoded) : written;
+        boolean editedNull = decoding.isNull() && !decoded.isNull();
+        return forSchema && (written != null || editedNull) && !decoded.isMissingNode()
+                ? JsonData.bytes(decoded)
+                : written;
     }
 }

@@ -20,9 +20,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -111,15 +109,17 @@ public final class TailCommand implements Callable<Integer> {
     public Integer call() {
         TailStart start = start();
         TailStart end = end();
+        if (end.isBefore(start)) {
+            throw new UsageError("--until " + until + " lies before --from " + from);
+        }
         RecordDecoder decoder = decoding.decoder(cluster);
-        RecordFilter filter = decoding.filter(decoder);
+        RecordFilter filter = decoding.filter(decoder, console.err());
         RecordPrinter printer = new RecordPrinter(
                 console.out(), max == null ? Long.MAX_VALUE : max, style(new Decodings(decoder, console.err())));
         boolean searches = !filter.isEmpty() || csv || decoding.decodes();
         cluster.requireBroker();
         Map<String, Object> settings = consumerSettings(searches);
-        try (Consumer<byte[], byte[]> consumer =
-                new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (Consumer<byte[], byte[]> consumer = new TailConsumer(settings, console.err())) {
             boolean committedOnly = String.valueOf(settings.get(ConsumerConfig.ISOLATION_LEVEL_CONFIG))
                     .strip()
                     .equalsIgnoreCase("read_committed");
@@ -182,8 +182,8 @@ public final class TailCommand implements Callable<Integer> {
         all.keySet().removeIf(name -> name.startsWith("group."));
         all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        // When retention overtakes the reader, 'latest' would skip the records that are left.
-        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        // TailConsumer moves by itself when retention overtakes it.
+        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         if (isolation != null) {
             all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         }

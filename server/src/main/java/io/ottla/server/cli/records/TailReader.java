@@ -2,8 +2,10 @@ package io.ottla.server.cli.records;
 
 import io.ottla.records.search.Range;
 import io.ottla.records.search.RangeReader;
+import io.ottla.records.search.TimeSearch;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
+import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Words;
 import io.ottla.server.cli.topic.Topics;
@@ -14,8 +16,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -80,6 +82,9 @@ final class TailReader {
 
     /** Reads nothing from this place on. */
     void endAt(TailStart place) {
+        mistakenTime(place).ifPresent(mistake -> {
+            throw new UsageError("--until: " + mistake);
+        });
         Map<TopicPartition, Long> limits = Map.copyOf(positions(place));
         written.keySet().removeIf(partition -> Present.in(limits, partition) < Present.in(ends, partition));
         ends.putAll(limits);
@@ -97,11 +102,15 @@ final class TailReader {
                             held.values().stream().mapToLong(Long::longValue).sum(), "offset") + " of partition "
                     + Words.commas(held.keySet()) + "; --isolation read_uncommitted shows them");
         }
-        if (start instanceof TailStart.AtOffset at
-                && at.offset() > Math.max(LARGEST_LIKELY_OFFSET, Collections.max(ends.values()))) {
-            remarks.add("offset " + at.offset() + " lies far beyond the end; for a time, write @" + at.offset());
-        }
+        mistakenTime(start).ifPresent(remarks::add);
         return remarks;
+    }
+
+    private Optional<String> mistakenTime(TailStart place) {
+        return place instanceof TailStart.AtOffset at
+                        && at.offset() > Math.max(LARGEST_LIKELY_OFFSET, Collections.max(ends.values()))
+                ? Optional.of("offset " + at.offset() + " lies far beyond the end; for a time, write @" + at.offset())
+                : Optional.empty();
     }
 
     private static List<TopicPartition> partitions(
@@ -124,8 +133,9 @@ final class TailReader {
     /** Prints from the start on, to the present end or for ever, until the printer has enough. */
     void read(TailStart start, boolean follow, RecordPrinter printer) {
         boolean wantsMore = begin(start, printer);
-        while (wantsMore && (follow || isBeforeEnd())) {
-            wantsMore = printer.print(follow ? followed() : beforeEnd());
+        PollsToEnd polls = new PollsToEnd(consumer, ends);
+        while (wantsMore && (follow || polls.hasMore())) {
+            wantsMore = printer.print(follow ? followed() : polls.next());
         }
     }
 
@@ -147,16 +157,6 @@ final class TailReader {
         } catch (RetriableException unknownNow) {
             return List.of();
         }
-    }
-
-    private List<ConsumerRecord<byte[], byte[]>> beforeEnd() {
-        consumer.pause(ends.keySet().stream()
-                .filter(one -> consumer.position(one) >= Present.in(ends, one))
-                .toList());
-        return StreamSupport.stream(consumer.poll(POLL).spliterator(), false)
-                .filter(record ->
-                        record.offset() < Present.in(ends, new TopicPartition(record.topic(), record.partition())))
-                .toList();
     }
 
     /** The same for the matches of a search, which come in order of time up to the present end. */
@@ -200,16 +200,23 @@ final class TailReader {
         Map<TopicPartition, Long> wanted = new HashMap<>(ends);
         wanted.replaceAll((partition, end) -> instant.toEpochMilli());
         Map<TopicPartition, @Nullable OffsetAndTimestamp> found = consumer.offsetsForTimes(wanted);
-        Map<TopicPartition, Long> positions = new HashMap<>(ends);
+        Map<TopicPartition, Range> ranges = new HashMap<>();
         found.forEach((partition, at) -> {
-            if (at != null) {
-                positions.merge(partition, at.offset(), Math::min);
+            if (at != null && at.offset() < Present.in(ends, partition)) {
+                ranges.put(partition, new Range(at.offset(), Present.in(ends, partition)));
             }
         });
+        TimeSearch search = new TimeSearch(RangeReader.of(consumer), ranges, instant.toEpochMilli());
+        while (!search.isDone()) {
+            long began = System.nanoTime();
+            if (!search.advance(() -> System.nanoTime() - began > PollsToEnd.PATIENCE.toNanos())) {
+                throw new CommandFailure(
+                        "the search for the time stands still, because a partition's leader does not answer");
+            }
+        }
+        consumer.resume(consumer.assignment());
+        Map<TopicPartition, Long> positions = new HashMap<>(ends);
+        positions.putAll(search.found());
         return positions;
-    }
-
-    private boolean isBeforeEnd() {
-        return ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue());
     }
 }

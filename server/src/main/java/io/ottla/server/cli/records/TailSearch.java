@@ -25,7 +25,6 @@ import org.apache.kafka.common.TopicPartition;
 final class TailSearch {
     private static final int STEP_RECORDS = 2_000;
     private static final Duration STEP = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Console console;
     private final RecordFilter filter;
@@ -73,7 +72,8 @@ final class TailSearch {
             long before = search.remaining();
             List<ConsumerRecord<byte[], byte[]>> matches = search.next(
                     limit.getAsInt(),
-                    () -> System.nanoTime() - began > (search.remaining() < before ? STEP : PATIENCE).toNanos());
+                    () -> System.nanoTime() - began
+                            > (search.remaining() < before ? STEP : PollsToEnd.PATIENCE).toNanos());
             if (search.remaining() == before) {
                 throw new CommandFailure("the search stands still, because a partition's leader does not answer");
             }

@@ -21,6 +21,14 @@ sealed interface TailStart {
     /** The first record of each partition at or after an instant. */
     record AtTime(Instant instant) implements TailStart {}
 
+    /** False where only the topic can tell. */
+    default boolean isBefore(TailStart other) {
+        return (this instanceof AtOffset own && other instanceof AtOffset at && own.offset() < at.offset())
+                || (this instanceof AtTime time
+                        && other instanceof AtTime then
+                        && time.instant().isBefore(then.instant()));
+    }
+
     /** Reads the value of an option: a word, an offset or a time. */
     static TailStart parse(String option, String text, Times times) {
         if (text.equals("beginning")) {

@@ -5,6 +5,7 @@ import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
+import io.ottla.server.cli.output.Words;
 import io.ottla.web.Json;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +64,11 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
             registry.put(path, Json.object().put("compatibility", wanted.get()));
         } else if (unset) {
             unsetLevel(path);
+        }
+        if (wanted.isPresent() || unset) {
+            String scope =
+                    subject.map(name -> "level of " + Words.oneLine(name)).orElse("default level of all subjects");
+            registry.name().announce(console, (unset ? "Unset the " : "Set the ") + scope + ". ");
         }
         JsonNode config = registry.get(path + "?defaultToGlobal=true");
         output.print(

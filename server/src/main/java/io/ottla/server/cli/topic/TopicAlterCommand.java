@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -68,6 +69,9 @@ final class TopicAlterCommand implements Callable<Integer> {
             throw new UsageError("nothing to change: give --partitions, --config or --delete-config");
         }
         try (Admin admin = cluster.admin()) {
+            if (partitions != null && !changes.isEmpty()) {
+                grow(admin, partitions, true);
+            }
             if (!changes.isEmpty()) {
                 confirmLosses(changes);
                 Settings.ofTopic(admin, name)
@@ -78,14 +82,20 @@ final class TopicAlterCommand implements Callable<Integer> {
                         admin.incrementalAlterConfigs(Map.of(topic, changes)).all());
             }
             if (partitions != null) {
-                Await.result(admin.createPartitions(Map.of(name, NewPartitions.increaseTo(partitions)))
-                        .all());
+                grow(admin, partitions, false);
             }
         } catch (UnknownTopicOrPartitionException e) {
             throw Topics.unknown(cluster, name, e);
         }
         console.out().println("altered topic " + name);
         return 0;
+    }
+
+    private void grow(Admin admin, int count, boolean validateOnly) {
+        Await.result(admin.createPartitions(
+                        Map.of(name, NewPartitions.increaseTo(count)),
+                        new CreatePartitionsOptions().validateOnly(validateOnly))
+                .all());
     }
 
     private void confirmLosses(List<AlterConfigOp> changes) {

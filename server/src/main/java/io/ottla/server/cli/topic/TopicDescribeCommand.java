@@ -30,6 +30,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,12 +57,12 @@ final class TopicDescribeCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A topic and the settings it has of its own. {@code tiered} is empty unless it is tiered and a node's HTTP port tells of it. */
+    /** A topic and the settings it has of its own. {@code configs} is null if the caller may not read them. {@code tiered} is empty unless it is tiered and a node's HTTP port tells of it. */
     record Topic(
             String name,
             String topicId,
             boolean internal,
-            Map<String, @Nullable String> configs,
+            @Nullable Map<String, @Nullable String> configs,
             List<Partition> partitions,
             @Nullable Long records,
             @Nullable Long lastWriteMs,
@@ -99,8 +100,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
                 .toList();
         Map<TopicPartition, Long> starts = Topics.offsets(admin, led, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = Topics.offsets(admin, led, OffsetSpec.latest());
-        Map<String, @Nullable String> configs = ownConfigs(admin, topic.name());
-        boolean tiered = "true".equalsIgnoreCase(configs.get("remote.storage.enable"));
+        Map<String, @Nullable String> configs = visibleConfigs(admin, topic.name());
+        boolean tiered = configs != null && "true".equalsIgnoreCase(configs.get("remote.storage.enable"));
         Map<TopicPartition, Long> localStarts =
                 tiered ? Topics.offsets(admin, led, OffsetSpec.earliestLocal()) : Map.of();
         List<Partition> partitions = topic.partitions().stream()
@@ -159,6 +160,16 @@ final class TopicDescribeCommand implements Callable<Integer> {
         return nodes.stream().map(Node::id).toList();
     }
 
+    private @Nullable Map<String, @Nullable String> visibleConfigs(Admin admin, String topic) {
+        try {
+            return ownConfigs(admin, topic);
+        } catch (TopicAuthorizationException denied) {
+            console.err()
+                    .println("The settings of '" + topic + "' are left out. They need DESCRIBE_CONFIGS on the topic.");
+            return null;
+        }
+    }
+
     private static Map<String, @Nullable String> ownConfigs(Admin admin, String topic) {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         Map<String, @Nullable String> own = new TreeMap<>();
@@ -180,7 +191,9 @@ final class TopicDescribeCommand implements Callable<Integer> {
         out.println("  "
                 + (topic.records() == null ? "unknown number of records" : Words.count(topic.records(), "record"))
                 + (topic.lastWriteMs() == null ? "" : ", last write " + Instant.ofEpochMilli(topic.lastWriteMs())));
-        topic.configs().forEach((name, value) -> out.println("  " + name + "=" + value));
+        if (topic.configs() != null) {
+            topic.configs().forEach((name, value) -> out.println("  " + name + "=" + value));
+        }
         Table table = new Table("PARTITION", "LEADER", "REPLICAS", "ISR", "START", "END", "LOCAL-START");
         for (Partition partition : topic.partitions()) {
             table.row(

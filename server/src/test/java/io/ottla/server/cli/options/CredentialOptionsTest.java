@@ -83,4 +83,32 @@ class CredentialOptionsTest {
                         .authorization())
                 .contains("Basic YTpi");
     }
+
+    @Test
+    void theRegistryOfAClientConfigBelongsToItsBrokers(@TempDir Path folder) throws IOException {
+        Path config = Files.writeString(
+                folder.resolve("client.properties"),
+                "bootstrap.servers=a:9092,b:9092\nschema.registry.url=http://a:8080");
+        CredentialOptions options = CommandLine.populateCommand(new CredentialOptions(), "--client-config=" + config);
+
+        assertThat(new RegistryAddress().url(options, Optional.of("b:9092"))).isEqualTo("http://a:8080");
+        assertThat(new RegistryAddress().url(options, Optional.of("localhost:9092")))
+                .isEqualTo("http://127.0.0.1:8080");
+        assertThatThrownBy(() -> new RegistryAddress().url(options, Optional.of("127.0.0.1:24092")))
+                .hasMessageContaining("--url");
+    }
+
+    @Test
+    void aLoginReplacesTheRegistrysCredentialsInTheFile(@TempDir Path folder) throws IOException {
+        Path config = Files.writeString(
+                folder.resolve("client.properties"),
+                "schema.registry.url=http://admin:x@a:8080\nbasic.auth.user.info=admin:x");
+        CredentialOptions options = CommandLine.populateCommand(
+                new CredentialOptions(),
+                "--login=bob",
+                "--login-password-file=" + Files.writeString(folder.resolve("password"), "tea"),
+                "--client-config=" + config);
+
+        assertThat(options.settings().values()).noneMatch(value -> value.contains("admin"));
+    }
 }

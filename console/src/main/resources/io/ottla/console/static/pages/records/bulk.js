@@ -1,7 +1,7 @@
 import { consoleApi, path, request } from '../../core/api.js';
 import { formatAmount, formatCount } from '../../core/format.js';
 import { createStore, h, useEffect } from '../../core/view.js';
-import { missed, missedOrMisread, withDoubts } from './doubts.js';
+import { missedOrMisread, withDoubts } from './doubts.js';
 import { allSteps, isTail } from './search.js';
 import { notice } from '../../widgets/blocks.js';
 import { confirmChange, showResult } from '../../widgets/dialog.js';
@@ -141,8 +141,9 @@ async function findLetters(topic, search, task) {
     blocked: letters.length === 0,
     view: [
       table('Dead letters', ORIGINS, origins, 'The search finds no dead letter.'),
-      others > 0 && notice('warning', `No header names the origin of ${formatAmount(others, 'other record')}.`),
-      warnings(missed(doubts)),
+      others > 0 &&
+        notice('warning', `No header names the origin of ${formatAmount(others, 'other record')}, or several differ.`),
+      warnings(missedOrMisread({ ...doubts, guessed: 0 })),
     ],
   };
 }

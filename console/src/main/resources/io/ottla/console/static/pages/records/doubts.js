@@ -1,6 +1,6 @@
 import { formatAmount } from '../../core/format.js';
 
-const COUNTS = ['undecoded', 'incomparable', 'guessed', 'unreadable'];
+const COUNTS = ['undecoded', 'incomparable', 'guessed', 'unreadable', 'deleted'];
 
 /** Adds a step to the doubts of the steps before it. What is held back is known from the first step, which fixes the ends. */
 export const withDoubts = (earlier, step) => ({
@@ -12,9 +12,10 @@ export const withDoubts = (earlier, step) => ({
 const records = (count, rest) => count > 0 && `${formatAmount(count, 'record')} ${rest}`;
 
 /** Why a search may have missed records, as sentences. */
-export const missed = ({ held_back: held, open_transactions: open, undecoded, incomparable }) =>
+export const missed = ({ held_back: held, open_transactions: open, undecoded, incomparable, deleted }) =>
   [
     held > 0 && `An open transaction holds back ${formatAmount(held, 'offset')} of partition ${open.join(', ')}.`,
+    deleted > 0 && `${formatAmount(deleted, 'offset')} went from the topic before the search got there.`,
     records(undecoded, 'could not be decoded, and may match after all.'),
     records(incomparable, 'had a field that cannot be compared. Beside a time, a number must be epoch milliseconds.'),
   ].filter(Boolean);

@@ -26,18 +26,19 @@ const SAMPLE_TIMEOUT_MS = 5000;
 const sampleUrl = (subject, version) => consoleApi('sample', { subject, version });
 const usualSubject = (topic, part) => `${topic}-${part.toLowerCase()}`;
 
+/** Warns that a subject's schema will not be used, if there is one or may be one. */
+export const unusedSchemaNotice = (subject, sample) =>
+  (sample?.schema || sample?.denied) &&
+  notice(
+    'warning',
+    sample.denied ? `You may not see whether the subject ${subject} exists.` : `The subject ${subject} exists.`,
+    'Consumers that expect its schema may not be able to read this.',
+  );
+
 /** Shows the schema that will be used, or warns that the topic's schema will not be. */
 function SchemaHint({ subject, version, used }) {
   const result = usePolling(sampleUrl(subject, version), 0);
-  if (!used)
-    return (
-      result.data?.schema &&
-      notice(
-        'warning',
-        `The subject ${subject} exists.`,
-        'Consumers that expect its schema may not be able to read this.',
-      )
-    );
+  if (!used) return unusedSchemaNotice(subject, result.data);
   return loaded(result, ({ schema, text, problem }) =>
     schema
       ? h('details', null, h('summary', null, `Sample of version ${schema.version}`), jsonView(text))

@@ -12,7 +12,7 @@ import { refreshAll } from '../../core/polling.js';
 import { changeQuery, changedUrl } from '../../core/router.js';
 import { h, useState } from '../../core/view.js';
 import { downloadMatches, sendMatchesBack } from './bulk.js';
-import { missed } from './doubts.js';
+import { missedOrMisread } from './doubts.js';
 import { formatSelects, formatsOf } from './formats.js';
 import { RecordPanel, placeOf } from './record.js';
 import { isTail, useSearch } from './search.js';
@@ -103,7 +103,9 @@ function Filters({ search }) {
 }
 
 function footer(found, tail, onMore) {
-  const { rows, scanned, remaining, undecoded, incomparable, passed, searching, last } = found;
+  const { rows, scanned, remaining, absentField, passed, searching, last } = found;
+  // A guess has a mark in its row, and an empty list names the absent field itself.
+  const doubts = { ...last, ...found, guessed: 0, absent_field: rows.length > 0 && absentField };
   return h(
     'div.pager.padded.spread',
     null,
@@ -112,7 +114,7 @@ function footer(found, tail, onMore) {
       { role: searching ? 'status' : undefined },
       `${formatCount(rows.length)} shown of ${formatCount(scanned)} read.`,
       passed > 0 && ` The first ${formatAmount(passed, 'row')} made room.`,
-      missed({ ...last, undecoded, incomparable }).map((sentence) => ` ${sentence}`),
+      missedOrMisread(doubts).map((sentence) => ` ${sentence}`),
       remaining > 0 ? ` ${formatAmount(remaining, 'offset')} to go.` : ` This is the ${tail ? 'beginning' : 'end'}.`,
     ),
     searching

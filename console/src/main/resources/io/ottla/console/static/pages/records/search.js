@@ -42,6 +42,8 @@ const begin = (tail) => (state, step) => ({
   scanned: step.scanned,
   undecoded: step.undecoded,
   incomparable: step.incomparable,
+  unreadable: step.unreadable,
+  deleted: step.deleted,
   absentField: step.absent_field,
   remaining: step.remaining,
 });
@@ -54,6 +56,8 @@ const counted = (state, step) => ({
   scanned: state.scanned + step.scanned,
   undecoded: state.undecoded + step.undecoded,
   incomparable: state.incomparable + step.incomparable,
+  unreadable: state.unreadable + step.unreadable,
+  deleted: state.deleted + step.deleted,
   absentField: step.scanned === 0 ? state.absentField : (state.absentField || state.scanned === 0) && step.absent_field,
 });
 
