@@ -9,6 +9,7 @@ import org.apache.kafka.streams.state.internals.BlockBasedTableConfigWithAccessi
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -35,6 +36,9 @@ final class RocksMemory {
     /** With less for each store, the write buffers are flushed into very small files. */
     private static final long ADVISED_BYTES_PER_STORE = 256L << 10;
 
+    /** A block must fit into one shard of the cache. The files of earlier releases have their whole filter in one block. */
+    private static final int SHARD_BITS = 3;
+
     private static @Nullable RocksMemory shared;
     private final long capacityBytes;
     private final LRUCache cache;
@@ -46,7 +50,7 @@ final class RocksMemory {
 
     private RocksMemory(long bytes) {
         capacityBytes = bytes;
-        cache = new LRUCache(bytes, -1, false, 0.2) {
+        cache = new LRUCache(bytes, SHARD_BITS, false, 0.2) {
             /** Config setters close the cache that they replace, but other stores still use this one. */
             @Override
             public void close() {}
@@ -75,6 +79,10 @@ final class RocksMemory {
         options.setTableFormatConfig(new BlockBasedTableConfigWithAccessibleCache()
                 .setBlockCache(cache)
                 .setFilterPolicy(filter)
+                // A look-up reads 4 KiB of a file's index and filter, however large they are.
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true));
         options.setWriteBufferManager(writeBuffers);

@@ -1,8 +1,12 @@
 package io.ottla.streams.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +19,11 @@ import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 @Tag("part:streams")
@@ -53,6 +61,44 @@ class RocksMemoryTest {
         } finally {
             stores.forEach(KeyValueStore::close);
         }
+    }
+
+    /** After the first compaction, one file has most of these keys. */
+    @ParameterizedTest
+    @ValueSource(ints = {300_000, 3_000_000})
+    @EnabledOnOs(OS.LINUX)
+    void aLookUpReadsAFewBlocksHoweverManyKeysThereAre(int keys, @TempDir Path folder) throws IOException {
+        var context = new MockProcessorContext<Void, Void>(new Properties(), new TaskId(0, 0), folder.toFile());
+        KeyValueStore<String, Long> store = Stores.keyValueStoreBuilder(
+                        Stores.persistentKeyValueStore("counts"), Serdes.String(), Serdes.Long())
+                .build();
+        store.init(context.getStateStoreContext(), store);
+        try {
+            LongStream.range(0, keys).forEach(number -> store.put(key(number * 7_919 % keys), 1L));
+            store.commit(Map.of());
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> gauges(context, "compaction-pending").sum()
+                                    + gauges(context, "num-running-compactions").sum()
+                            == 0);
+
+            long before = bytesReadByThisThread();
+            LongStream.range(0, 1_000)
+                    .forEach(number ->
+                            assertThat(store.get(key(number * (keys / 1_000)))).isOne());
+
+            assertThat((bytesReadByThisThread() - before) / 1_000).isLessThan(16 << 10);
+        } finally {
+            store.close();
+        }
+    }
+
+    private static String key(long number) {
+        return "customer" + (1_000_000 + number);
+    }
+
+    private static long bytesReadByThisThread() throws IOException {
+        return Long.parseLong(
+                Files.readAllLines(Path.of("/proc/thread-self/io")).get(0).replace("rchar: ", ""));
     }
 
     private static LongStream gauges(MockProcessorContext<?, ?> context, String name) {
