@@ -1,12 +1,13 @@
 package io.ottla.streams.store;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.kafka.common.utils.Bytes;
-import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -18,6 +19,10 @@ final class MemoryBytes implements SortedBytes {
     private final NavigableMap<byte[], byte[]> entries =
             new ConcurrentSkipListMap<>((a, b) -> Arrays.compareUnsigned(a, b));
     private final Set<Bytes> byUse = new LinkedHashSet<>();
+
+    /** Weak, because an application may leave an iterator open. */
+    private final Set<MemoryScan> scans = Collections.newSetFromMap(new WeakHashMap<>());
+
     private final int maxEntries;
     private volatile boolean closed;
 
@@ -48,7 +53,10 @@ final class MemoryBytes implements SortedBytes {
     }
 
     @Override
-    public void put(byte[] key, byte @Nullable [] value) {
+    public synchronized void put(byte[] key, byte @Nullable [] value) {
+        if (!scans.isEmpty() && entries.containsKey(key) == (value == null)) {
+            scans.forEach(scan -> scan.beforeChange(key, value != null));
+        }
         if (value == null) {
             entries.remove(key);
         } else {
@@ -78,20 +86,24 @@ final class MemoryBytes implements SortedBytes {
     }
 
     @Override
-    public KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
+    public synchronized KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
         var range = until == null ? entries.tailMap(from, true) : entries.subMap(from, true, until, false);
-        var found = (reverse ? range.descendingMap() : range).entrySet().iterator();
+        MemoryScan scan = new MemoryScan(
+                reverse ? range.descendingMap() : range,
+                key -> Arrays.compareUnsigned(key, from) >= 0
+                        && (until == null || Arrays.compareUnsigned(key, until) < 0));
+        scans.add(scan);
         return new Cursor<byte[], byte[]>(
                 () -> {
-                    boolean more = found.hasNext();
+                    var entry = scan.next();
                     requireOpen();
-                    if (!more) {
-                        return null;
-                    }
-                    var entry = found.next();
-                    return KeyValue.pair(entry.getKey(), entry.getValue());
+                    return entry;
                 },
-                () -> {});
+                () -> release(scan));
+    }
+
+    private synchronized void release(MemoryScan scan) {
+        scans.remove(scan);
     }
 
     @Override
