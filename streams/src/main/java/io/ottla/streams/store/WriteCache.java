@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.metrics.Sensor;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,7 @@ final class WriteCache<R> {
     }
 
     private static final int ENTRY_OVERHEAD_BYTES = 96;
+    private static final int HEADER_OVERHEAD_BYTES = 64;
     private final Map<R, Update<R>> updates = new LinkedHashMap<>();
 
     /** The updates since the last spill, and until the flush ends also those that it has taken. */
@@ -94,7 +96,7 @@ final class WriteCache<R> {
             Update<R> update = known == null ? new Update<>(key) : known;
             update.value = value;
             update.origin = origin == null ? null : budget.trimmed(origin);
-            long retained = update.origin == null ? 0 : length(update.origin.sourceRawValue());
+            long retained = update.origin == null ? 0 : bytesOf(update.origin);
             long bytes = retained + ENTRY_OVERHEAD_BYTES + keyBytes + length(value) + length(update.oldValue);
             account(bytes - update.bytes);
             update.bytes = bytes;
@@ -107,6 +109,14 @@ final class WriteCache<R> {
         if (budget.exceeded()) {
             flush();
         }
+    }
+
+    private static long bytesOf(RecordContext origin) {
+        long bytes = length(origin.sourceRawValue());
+        for (Header header : origin.headers()) {
+            bytes += HEADER_OVERHEAD_BYTES + header.key().length() + length(header.value());
+        }
+        return bytes;
     }
 
     private void account(long bytes) {

@@ -97,4 +97,14 @@ class WriteCacheTest {
         cache.put("k", 1, new byte[] {2}, large);
         assertThat(cache.dirty()).isTrue();
     }
+
+    @Test
+    void theHeadersOfAnInputCount() {
+        budget.trimOrigins(Origin::withoutBytes);
+        var token = new RecordHeaders().add("token", new byte[1_500]);
+
+        cache.put("k", 1, new byte[] {1}, new Origin("in", 0, 0, 0, token, null, null));
+
+        assertThat(cache.dirty()).isFalse();
+    }
 }
