@@ -1,9 +1,7 @@
 package io.ottla.streams.store;
 
-import java.util.List;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.BatchingStateRestoreCallback;
 import org.apache.kafka.streams.processor.StateRestoreCallback;
 import org.jspecify.annotations.Nullable;
@@ -23,15 +21,13 @@ public interface RecordRestoreCallback extends StateRestoreCallback {
         restores.run();
     }
 
-    /** Passes a changelog record to a callback of any kind. */
-    static void restoreInto(
-            StateRestoreCallback callback, byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
+    /** Adapts a callback of any kind. */
+    static RecordRestoreCallback of(StateRestoreCallback callback) {
         if (callback instanceof RecordRestoreCallback whole) {
-            whole.restore(key, value, timestamp, headers);
-        } else if (callback instanceof BatchingStateRestoreCallback batching) {
-            batching.restoreAll(List.of(KeyValue.pair(key, value)));
-        } else {
-            callback.restore(key, value);
+            return whole;
         }
+        return callback instanceof BatchingStateRestoreCallback batching
+                ? new RestoreBatches(batching)
+                : (key, value, timestamp, headers) -> callback.restore(key, value);
     }
 }

@@ -100,13 +100,13 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
     }
 
     /** Turns changelog records into entries of the byte store. */
-    RecordRestoreCallback restoring(StateRestoreCallback callback) {
+    RecordRestoreCallback restoring(StateRestoreCallback given) {
+        RecordRestoreCallback callback = RecordRestoreCallback.of(given);
         return new RecordRestoreCallback() {
             @Override
             public void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
                 long began = meters.start();
-                RecordRestoreCallback.restoreInto(
-                        callback, key, stored.encode(value, timestamp, headers), timestamp, headers);
+                callback.restore(key, stored.encode(value, timestamp, headers), timestamp, headers);
                 if (logsPosition) {
                     position.restore(PositionFormat.positionIn(headers));
                 }
@@ -116,10 +116,12 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
             @Override
             public void together(Runnable restores) {
                 // A versioned store reads its own writes, and a position must not run ahead of its data.
-                if (inner instanceof ByteStore builtIn && !(inner instanceof VersionedBytesStore) && !logsPosition) {
+                if (inner instanceof VersionedBytesStore || logsPosition) {
+                    restores.run();
+                } else if (inner instanceof ByteStore builtIn) {
                     builtIn.data.batch(restores);
                 } else {
-                    restores.run();
+                    callback.together(restores);
                 }
             }
         };

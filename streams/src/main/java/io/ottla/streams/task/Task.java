@@ -74,27 +74,27 @@ public final class Task {
 
     /** Writes changelog records into a store, in their order. */
     public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
-        Runnable restores = () -> records.forEach(record -> restore(store, record));
-        if (context.restorers.get(store) instanceof RecordRestoreCallback batching) {
-            batching.together(restores);
-        } else {
-            restores.run();
-        }
+        RecordRestoreCallback callback = restorer(store);
+        callback.together(() -> records.forEach(record -> restore(callback, record)));
     }
 
     /** Writes a changelog record into a store. One without a key is ignored. */
     public void restore(String store, ConsumerRecord<byte[], byte[]> record) {
+        restore(restorer(store), record);
+    }
+
+    private RecordRestoreCallback restorer(String store) {
+        return RecordRestoreCallback.of(Objects.requireNonNull(context.restorers.get(store)));
+    }
+
+    private void restore(RecordRestoreCallback callback, ConsumerRecord<byte[], byte[]> record) {
         if (record.key() != null) {
             context.runWith(
                     Origin.of(record, record.timestamp()),
-                    () -> RecordRestoreCallback.restoreInto(
-                            Objects.requireNonNull(context.restorers.get(store)),
-                            record.key(),
-                            record.value(),
-                            record.timestamp(),
-                            record.headers()));
+                    () -> callback.restore(record.key(), record.value(), record.timestamp(), record.headers()));
         }
     }
+
     /**
      * Makes a restore keep the windows whose final results these commits do not cover. Under at least once a changelog can
      * be ahead of the commits by more than the retention.

@@ -9,15 +9,19 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
+import org.apache.kafka.streams.processor.BatchingStateRestoreCallback;
 import org.apache.kafka.streams.processor.StateStore;
+import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
 import org.apache.kafka.streams.query.Position;
 import org.apache.kafka.streams.query.PositionBound;
@@ -38,6 +42,8 @@ import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
 import org.apache.kafka.streams.state.WindowStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CustomStoreTest {
     private static final Duration DAY = Duration.ofDays(1);
@@ -85,6 +91,44 @@ class CustomStoreTest {
                 custom(KeyValueBytesStoreSupplier.class, KeyValueStore.class, Stores.persistentKeyValueStore("s")),
                 Serdes.String(),
                 Serdes.String()));
+    }
+
+    /** The callback belongs to the store that the task has, or to the bytes below a built-in one. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallbackThatTakesBatchesGetsEachFetchWhole(boolean below) {
+        List<Integer> batches = new ArrayList<>();
+        var callback = (BatchingStateRestoreCallback) records -> batches.add(records.size());
+        Object own = proxy(KeyValueStore.class, (self, method, arguments) -> switch (method.getName()) {
+            case "init" -> {
+                ((StateStoreContext) arguments[0]).register((StateStore) arguments[1], callback);
+                yield null;
+            }
+            case "name" -> "s";
+            case "persistent", "managesOffsets" -> false;
+            case "isOpen" -> true;
+            case "equals" -> self == arguments[0];
+            default -> null;
+        });
+        var builtIn = Stores.inMemoryKeyValueStore("s");
+        var bytes = proxy(
+                KeyValueBytesStoreSupplier.class,
+                (self, method, arguments) -> method.getName().equals("get") ? own : method.invoke(builtIn, arguments));
+        StoreBuilder<?> typed = Stores.keyValueStoreBuilder(bytes, Serdes.String(), Serdes.String());
+        StoreBuilder<?> direct = proxy(StoreBuilder.class, (self, method, arguments) -> switch (method.getName()) {
+            case "build" -> own;
+            case "equals" -> self == arguments[0];
+            default -> method.invoke(typed, arguments);
+        });
+
+        StoreBuilder<?> builder = below ? typed : direct;
+
+        try (var task = RunningTask.withStore(builder, folder, Map.of(), (store, record) -> {})) {
+            task.task.restore(
+                    "s", Collections.nCopies(500, new ConsumerRecord<>("changelog", 0, 0, new byte[1], new byte[1])));
+        }
+
+        assertThat(batches).containsExactly(500);
     }
 
     @Test
