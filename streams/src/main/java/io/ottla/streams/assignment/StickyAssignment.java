@@ -38,7 +38,7 @@ public final class StickyAssignment {
     /** The settings that govern copies. The copies of a task go to different values of the tags if they can. */
     public record Limits(long acceptableLag, int standbys, int warmups, List<String> spreadTags) {}
 
-    /** The tasks of a thread. Warm-ups are the standbys that become active once they have caught up. */
+    /** The tasks of a thread. Warm-ups are the standbys that take the place of another copy once they have caught up. */
     public record Share(Set<TaskId> active, Set<TaskId> standby, Set<TaskId> warmup) {
         /** An empty share to which tasks can be added. */
         public Share() {
@@ -73,6 +73,7 @@ public final class StickyAssignment {
         run.planWarmups(stateful);
         run.place(stateless);
         stateful.forEach(run::placeStandbys);
+        run.spreadStandbys();
         return run.shares;
     }
 
@@ -188,6 +189,64 @@ public final class StickyAssignment {
                                     load(member) + share(member).standby().size()))
                     .ifPresent(member -> share(member).standby().add(task));
         }
+    }
+
+    /** Evens the standbys out. One moves at once to a copy that has caught up; otherwise it stays while a warm-up catches up. */
+    private void spreadStandbys() {
+        List<Move> awaited = new ArrayList<>();
+        int warmups = limits.warmups()
+                - shares.values().stream()
+                        .mapToInt(share -> share.warmup().size())
+                        .sum();
+        Set<TaskId> moved = new HashSet<>();
+        for (Move move = nextStandbyMove(moved, warmups > 0);
+                move != null;
+                move = nextStandbyMove(moved, awaited.size() < warmups)) {
+            moved.add(move.task());
+            share(move.from()).standby().remove(move.task());
+            share(move.to()).standby().add(move.task());
+            if (!ready(move.to(), move.task())) {
+                awaited.add(move);
+            }
+        }
+        for (Move move : awaited) {
+            share(move.from()).standby().add(move.task());
+            share(move.to()).warmup().add(move.task());
+        }
+    }
+
+    private @Nullable Move nextStandbyMove(Set<TaskId> moved, boolean mayWarmUp) {
+        List<Member> byCount =
+                members.stream().sorted(Comparator.comparingInt(this::standbys)).toList();
+        for (Member to : byCount) {
+            for (int i = byCount.size() - 1; standbys(byCount.get(i)) > standbys(to) + 1; i--) {
+                Member from = byCount.get(i);
+                Optional<TaskId> chosen = List.copyOf(share(from).standby()).stream()
+                        .filter(task ->
+                                !moved.contains(task) && !share(from).warmup().contains(task))
+                        .filter(task -> to.canRun(task) && (mayWarmUp || ready(to, task)))
+                        .filter(task -> !holds(to.process(), task) && keepsSpread(task, from, to))
+                        .min(Comparator.<TaskId, Boolean>comparing(
+                                        task -> !to.standby().contains(task))
+                                .thenComparingLong(task -> lag(to, task)));
+                if (chosen.isPresent()) {
+                    return new Move(chosen.get(), from, to);
+                }
+            }
+        }
+        return null;
+    }
+
+    private int standbys(Member member) {
+        return share(member).standby().size() - share(member).warmup().size();
+    }
+
+    /** Whether the copies of the task differ in as many tags after the move of this standby. */
+    private boolean keepsSpread(TaskId task, Member from, Member to) {
+        share(from).standby().remove(task);
+        boolean keeps = sharedTags(to, task) <= sharedTags(from, task);
+        share(from).standby().add(task);
+        return keeps;
     }
 
     /** In how many tags the member equals one that has a copy of the task. */

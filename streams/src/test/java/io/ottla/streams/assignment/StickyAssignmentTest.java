@@ -34,11 +34,49 @@ class StickyAssignmentTest {
                     .mapToInt(share -> share.active().size())
                     .summaryStatistics();
             assertThat(loads.getMax() - loads.getMin()).as("seed %d", seed).isLessThanOrEqualTo(1);
+            assertThat(rebalance(shares, ends, limits))
+                    .as("seed %d has settled", seed)
+                    .isEqualTo(shares);
             assertThat(shares.values().stream()
                             .mapToInt(share -> share.standby().size())
                             .sum())
                     .isEqualTo(ends.size() * Math.min(limits.standbys(), shares.size() - 1));
         }
+    }
+
+    @Test
+    void standbysSpreadOverInstancesThatJoinOneByOneAndEachTaskAlwaysHasAReadyOne() {
+        Map<TaskId, Long> ends = new HashMap<>();
+        IntStream.range(0, 12).forEach(i -> ends.put(new TaskId(0, i), 1000L));
+        var limits = new StickyAssignment.Limits(10, 1, 2, List.of());
+        Map<String, StickyAssignment.Share> shares = new TreeMap<>(Map.of("m1", new StickyAssignment.Share()));
+        shares.get("m1").active().addAll(ends.keySet());
+        for (int joined = 2; joined <= 6; joined++) {
+            shares.put("m" + joined, new StickyAssignment.Share());
+            for (int round = 0; round < 8; round++) {
+                var before = shares;
+                shares = rebalance(before, ends, limits);
+                assertThat(shares.values().stream().flatMap(share -> share.warmup().stream()))
+                        .hasSizeLessThanOrEqualTo(2);
+                if (joined > 2) {
+                    assertThat(shares.entrySet().stream()
+                                    .flatMap(now -> now.getValue().standby().stream()
+                                            .filter(task -> before.get(now.getKey())
+                                                            .standby()
+                                                            .contains(task)
+                                                    || before.get(now.getKey())
+                                                            .active()
+                                                            .contains(task))))
+                            .containsAll(ends.keySet());
+                }
+            }
+        }
+
+        assertThat(shares.values()).allSatisfy(share -> {
+            assertThat(share.active()).hasSize(2);
+            assertThat(share.standby()).hasSize(2);
+        });
+        assertThat(rebalance(shares, ends, limits)).isEqualTo(shares);
     }
 
     @Test
