@@ -128,6 +128,38 @@ class DeploymentTest extends OnCluster {
     }
 
     @Test
+    void aStaticLeaderThatReturnsWithARenamedStoreFailsAlone() throws Exception {
+        Brokers.await(
+                admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
+        settings.put("group.instance.id", "leader");
+        KafkaStreams leader = startAnother(counter());
+        settings.put("group.instance.id", "other");
+        KafkaStreams other = startAnother(counter());
+        await(() -> activeTasks(other).count() == 1);
+        List<String> keys = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
+        write(keys.toArray(String[]::new));
+        await(() ->
+                commits().values().stream().mapToLong(OffsetAndMetadata::offset).sum() == 20);
+        TopicPartition kept = activeTasks(other)
+                .findAny()
+                .orElseThrow()
+                .topicPartitions()
+                .iterator()
+                .next();
+        long before = commits().get(kept).offset();
+
+        leader.close();
+        settings.put("group.instance.id", "leader");
+        settings.put("state.dir", folder.resolve("instance0").toString());
+        start(counting("renamed"));
+
+        assertThat(failure.get()).hasMessageContaining("renamed-changelog");
+        write(keys.toArray(String[]::new));
+        await(() -> commits().get(kept).offset() == 2 * before);
+        assertThat(other.state().isRunningOrRebalancing()).isTrue();
+    }
+
+    @Test
     void aStoreThatTheFirstReleaseWroteCannotBeRenamed() throws Exception {
         run(counter(), 1);
         removeMarks();

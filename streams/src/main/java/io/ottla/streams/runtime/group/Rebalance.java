@@ -4,6 +4,7 @@ import io.ottla.streams.assignment.StickyAssignment;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.TaskMap;
+import io.ottla.streams.runtime.topics.InternalTopics;
 import io.ottla.streams.topology.Subtopology;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,13 +61,35 @@ final class Rebalance {
             taskMap = TaskMap.of(prepareTopics.get());
         } catch (MissingSourceTopicException e) {
             return refuseAll(Answer.Refusal.MISSING_SOURCE, e.getMessage());
+        } catch (InternalTopics.RenamedStore e) {
+            return withoutLeader(reason(e), TaskMap.of(e.counts));
         } catch (TopologyException e) {
-            return refuseAll(
-                    Answer.Refusal.TOPOLOGY, String.valueOf(e.getMessage()).replace("Invalid topology: ", ""));
+            return refuseAll(Answer.Refusal.TOPOLOGY, reason(e));
         }
         listTasks(taskMap);
         joins.forEach((id, join) -> members.add(member(id, join)));
         return custom.map(assignor -> byApplication(assignor, taskMap)).orElseGet(() -> sticky(taskMap));
+    }
+
+    private static String reason(TopologyException refusal) {
+        return String.valueOf(refusal.getMessage()).replace("Invalid topology: ", "");
+    }
+
+    /** The other instances keep their tasks until one of them leads. Those that are new check their own topics. */
+    private GroupAssignment withoutLeader(String reason, TaskMap taskMap) {
+        listTasks(taskMap);
+        Map<String, StickyAssignment.Share> kept = new TreeMap<>();
+        joins.forEach((id, join) -> {
+            if (join.process().equals(app.processId())) {
+                refuse(id, Answer.refuse(Answer.Refusal.TOPOLOGY, reason, join));
+            } else {
+                var share = new StickyAssignment.Share();
+                share.active().addAll(member(id, join).active());
+                share.standby().addAll(join.standby());
+                kept.put(id, share);
+            }
+        });
+        return answer(kept, taskMap, Map.of(), "");
     }
 
     private void admit(String id, Subscription subscription) {
@@ -140,9 +163,14 @@ final class Rebalance {
 
     private GroupAssignment answer(
             Map<String, StickyAssignment.Share> shares, TaskMap taskMap, Map<String, Long> followUps) {
+        return answer(shares, taskMap, followUps, ClassicProtocol.internalTopics(app));
+    }
+
+    private GroupAssignment answer(
+            Map<String, StickyAssignment.Share> shares, TaskMap taskMap, Map<String, Long> followUps, String topics) {
         shares.forEach((id, share) ->
                 announce(Objects.requireNonNull(joins.get(id)).endpoint().trim(), share, taskMap));
-        String topics = ClassicProtocol.internalTopics(app);
+
         shares.forEach((id, share) -> {
             Join join = Objects.requireNonNull(joins.get(id));
             boolean settled = !holdBack(id, share);

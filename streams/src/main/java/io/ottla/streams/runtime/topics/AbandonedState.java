@@ -6,11 +6,11 @@ import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.task.OffsetMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.streams.errors.TopologyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,20 +18,20 @@ import org.slf4j.LoggerFactory;
 record AbandonedState(Instance app, LocalState state) {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
 
-    /** Throws for a renamed store. Warns about changelogs that fell out of use earlier, or at an unknown time. */
-    void check(Set<String> missing, Set<String> allTopics) {
+    /** Describes a renamed store. Warns about changelogs that fell out of use earlier, or at an unknown time. */
+    Optional<String> find(Set<String> missing, Set<String> allTopics) {
         Set<String> fresh = changelogs(missing);
         Set<String> unused = changelogs(allTopics);
         unused.removeAll(app.changelogTopics());
         if (fresh.isEmpty() || unused.isEmpty() || app.settings().mayAbandonState()) {
-            return;
+            return Optional.empty();
         }
         Set<Integer> previous = previousChangelogs();
         List<String> abandoned = unused.stream()
                 .filter(name -> previous.contains(name.hashCode()))
                 .toList();
         if (!abandoned.isEmpty()) {
-            throw new TopologyException("the state in " + abandoned + " is no longer used while " + fresh
+            return Optional.of("the state in " + abandoned + " is no longer used while " + fresh
                     + " would start empty; give the stores their old names or set " + Settings.ALLOW_ABANDONMENT
                     + "=true");
         }
@@ -47,6 +47,7 @@ record AbandonedState(Instance app, LocalState state) {
                     fresh,
                     unused);
         }
+        return Optional.empty();
     }
 
     private Set<String> changelogs(Set<String> topics) {

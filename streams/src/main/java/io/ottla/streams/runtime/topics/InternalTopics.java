@@ -20,6 +20,19 @@ import org.apache.kafka.streams.errors.TopologyException;
 
 /** Checks the topics of an application and creates the internal ones. Nothing is created unless all checks pass. */
 public record InternalTopics(Instance app, LocalState state) {
+    /** This version of the application must not run, but another one may. */
+    public static final class RenamedStore extends TopologyException {
+        private static final long serialVersionUID = 1L;
+
+        /** What {@link #prepare} would have returned. */
+        public final transient Map<String, Integer> counts;
+
+        private RenamedStore(String reason, Map<String, Integer> counts) {
+            super(reason);
+            this.counts = counts;
+        }
+    }
+
     /** The names of all topics, and the partition counts of the user's topics that the application reads. */
     private record Listing(Set<String> names, Map<String, Integer> inputs) {}
 
@@ -55,7 +68,7 @@ public record InternalTopics(Instance app, LocalState state) {
                         .filter(listing.names()::contains)
                         .toList());
         Map<String, Integer> counts = counts(app.plan(), listing.inputs(), existing);
-        createMissing(new TopicDefinitions(app).internal(counts), existing, listing.names(), racing);
+        createMissing(counts, existing, listing.names(), racing);
         return counts;
     }
 
@@ -93,7 +106,8 @@ public record InternalTopics(Instance app, LocalState state) {
 
     /** With {@code racing}, other members or the coordinator may create the same topics. */
     private void createMissing(
-            Map<String, NewTopic> wanted, Map<String, Integer> existing, Set<String> names, boolean racing) {
+            Map<String, Integer> counts, Map<String, Integer> existing, Set<String> names, boolean racing) {
+        Map<String, NewTopic> wanted = new TopicDefinitions(app).internal(counts);
         wanted.forEach((name, topic) -> {
             int count = existing.getOrDefault(name, topic.numPartitions());
             if (count != topic.numPartitions()) {
@@ -106,7 +120,9 @@ public record InternalTopics(Instance app, LocalState state) {
         if (missing.isEmpty()) {
             return;
         }
-        new AbandonedState(app, state).check(missing.keySet(), names);
+        new AbandonedState(app, state).find(missing.keySet(), names).ifPresent(reason -> {
+            throw new RenamedStore(reason, counts);
+        });
         try {
             Brokers.await(app.brokers().admin().createTopics(missing.values()).all());
         } catch (TopicExistsException e) {
