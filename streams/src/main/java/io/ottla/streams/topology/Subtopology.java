@@ -1,9 +1,11 @@
 package io.ottla.streams.topology;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +22,18 @@ public record Subtopology(
     /** The source nodes. */
     public Stream<SourceSpec> sources() {
         return nodes.stream().filter(SourceSpec.class::isInstance).map(SourceSpec.class::cast);
+    }
+
+    /** The sources from which records reach the nodes with these names. */
+    Stream<SourceSpec> sourcesAbove(Predicate<String> chosen) {
+        Set<String> reached = new HashSet<>();
+        for (int i = nodes.size() - 1; i >= 0; i--) {
+            String name = nodes.get(i).name();
+            if (reached.contains(name) || chosen.test(name)) {
+                reached.addAll(parents.getOrDefault(name, List.of()));
+            }
+        }
+        return sources().filter(source -> reached.contains(source.name()));
     }
 
     /** The inputs that are named, including repartition topics. */

@@ -177,12 +177,16 @@ public final class TopologyPlan {
         return graph.reprocessed.contains(store);
     }
 
-    /** The inputs of the tasks that hold a store. Spring Cloud Stream calls this method by its name. */
+    /** The named inputs of a store. Spring Cloud Stream calls this method by its name. */
     public List<String> sourceTopicsForStore(String store) {
+        return sourcesOf(store).flatMap(source -> source.topics().stream()).toList();
+    }
+
+    /** The sources from which records reach a node that has this store. Its task may have further ones. */
+    public Stream<SourceSpec> sourcesOf(String store) {
         return Stream.concat(subtopologies.stream(), Stream.ofNullable(global))
                 .filter(part -> part.stores().containsKey(store))
-                .flatMap(part -> part.sourceTopics().stream())
-                .toList();
+                .flatMap(part -> part.sourcesAbove(node -> graph.storesOf(node).contains(store)));
     }
 
     private String fullName(String topic) {

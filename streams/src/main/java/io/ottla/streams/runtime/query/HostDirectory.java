@@ -94,12 +94,14 @@ public record HostDirectory(Instance app, LocalState state) {
             return null;
         }
         TaskMap taskMap = app.taskMap();
-        int count = taskMap.taskCount(part);
-        if (count == 0 || taskMap.active().isEmpty()) {
+        Optional<Map.Entry<String, Integer>> largest = taskMap.partitions().entrySet().stream()
+                .filter(input -> app.plan().sourcesOf(store).anyMatch(source -> source.reads(input.getKey())))
+                .max(Map.Entry.comparingByValue());
+        if (largest.isEmpty() || taskMap.active().isEmpty()) {
             return KeyQueryMetadata.NOT_AVAILABLE;
         }
         Set<Integer> chosen = partitioner
-                .partitions(taskMap.inputs(part, count - 1).iterator().next().topic(), key, null, count)
+                .partitions(largest.get().getKey(), key, null, largest.get().getValue())
                 .orElse(Set.of());
         if (chosen.size() != 1) {
             throw new IllegalArgumentException(
