@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
@@ -118,6 +120,44 @@ class LocalStateTest extends OnCluster {
         Files.writeString(closedDatabase().resolve("CURRENT"), "damaged");
         write("a");
         awaitValue(start(counter()), "a", 2L);
+    }
+
+    /** Compaction may have removed deletions that these files have not seen. */
+    @Test
+    void filesThatAreOlderThanTheirMaximumAgeAreRestoredAnew() throws Exception {
+        Path oldFile = Files.createFile(closedDatabase().resolve("old"));
+        settings.put("state.cleanup.dir.max.age.ms", 86_400_000);
+        KafkaStreams young = start(counter());
+        awaitValue(young, "a", 1L);
+        young.close();
+        assertThat(oldFile).exists();
+
+        Files.setLastModifiedTime(folder.resolve(id + "/ottla/0_0"), FileTime.fromMillis(1000));
+
+        awaitValue(start(counter()), "a", 1L);
+        assertThat(oldFile).doesNotExist();
+    }
+
+    @Test
+    void aKeyIsLocatedByThePartitionsOfItsStoresOwnInput() {
+        Brokers.await(admin.createTopics(
+                        List.of(new NewTopic(id + "-table", 4, (short) 1), new NewTopic(id + "-wide", 6, (short) 1)))
+                .all());
+        List<String> keys = IntStream.range(0, 100).mapToObj(i -> "k" + i).toList();
+        writeTo(id + "-table", keys.toArray(String[]::new));
+        settings.put("application.server", "localhost:1");
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.table(id + "-table", Materialized.as("store")).toStream().merge(builder.stream(id + "-wide"));
+        KafkaStreams streams = start(builder);
+
+        var query = StoreQueryParameters.fromNameAndType("store", QueryableStoreTypes.<String, String>keyValueStore());
+        for (String key : keys) {
+            awaitValue(streams, key, key);
+            int partition = streams.queryMetadataForKey(
+                            "store", key, Serdes.String().serializer())
+                    .partition();
+            await(() -> key.equals(streams.store(query.withPartition(partition)).get(key)));
+        }
     }
 
     @Test

@@ -15,7 +15,6 @@ public final class IgnoredSettings {
             "allow.os.group.write.access",
             "built.in.metrics.version",
             "log.summary.interval.ms",
-            "state.cleanup.dir.max.age.ms",
             "group.id",
             "transactional.id",
             "partition.assignment.strategy",

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.TaskId;
@@ -76,15 +77,26 @@ public final class LocalState {
         return found;
     }
 
-    /** Deletes the files of tasks that no thread has had since this time. */
-    public void deleteUnusedSince(long timeMs) {
+    /** Deletes the files of tasks that no thread has had since this time, and those from Kafka's library if changelogs can restore them. */
+    public void deleteUnusedSince(long timeMs, Predicate<TaskId> restorable) {
         for (TaskId id : directory.storedTasks()) {
-            tasks.compute(id, (key, inUse) -> {
-                if (inUse == null && directory.folder(id.toString()).toFile().lastModified() < timeMs) {
+            whileUnused(id, () -> {
+                if (directory.folder(id.toString()).toFile().lastModified() < timeMs) {
                     directory.wipe(id.toString());
                 }
-                return inUse;
             });
         }
+        directory.libraryTasksBefore(timeMs).stream()
+                .filter(restorable)
+                .forEach(id -> whileUnused(id, () -> directory.deleteLibraryCopy(id.toString())));
+    }
+
+    private void whileUnused(TaskId id, Runnable work) {
+        tasks.compute(id, (key, inUse) -> {
+            if (inUse == null) {
+                work.run();
+            }
+            return inUse;
+        });
     }
 }

@@ -19,10 +19,13 @@ import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The files of an instance, in a folder of their own beside those of Kafka's library. Without persistent stores nothing is written. */
 public final class StateDirectory implements AutoCloseable {
     static final String GLOBAL = "global";
+    private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
     private static final Pattern TASK = Pattern.compile("[0-9]+_[0-9]+");
     private final Path application;
     private final Path root;
@@ -150,6 +153,25 @@ public final class StateDirectory implements AutoCloseable {
         namesIn(databases)
                 .filter(name -> !stores.contains(name) || Files.notExists(databases.resolve(name + "/CURRENT")))
                 .forEach(name -> delete(databases.resolve(name)));
+    }
+
+    /** The tasks that have a folder from Kafka's library which has not changed since this time. */
+    List<TaskId> libraryTasksBefore(long timeMs) {
+        return tasksIn(application)
+                .filter(task -> application.resolve(task).toFile().lastModified() < timeMs)
+                .map(TaskId::parse)
+                .toList();
+    }
+
+    /** Deletes the files of the tasks that have not changed since this time. Call it before a task opens. */
+    public void deleteOlderThan(long timeMs) {
+        Stream.concat(Stream.of(GLOBAL), tasksIn(root))
+                .filter(task ->
+                        Files.exists(folder(task)) && folder(task).toFile().lastModified() < timeMs)
+                .forEach(task -> {
+                    LOG.info("Deleting {}, which is older than state.cleanup.dir.max.age.ms", folder(task));
+                    wipe(task);
+                });
     }
 
     /** Deletes the files of all tasks, also those of Kafka's library. */

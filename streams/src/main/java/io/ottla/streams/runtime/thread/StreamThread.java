@@ -12,6 +12,7 @@ import io.ottla.streams.runtime.restore.LocalTask;
 import io.ottla.streams.runtime.restore.RestoreThread;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.task.Origin;
+import io.ottla.streams.topology.Subtopology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -302,7 +303,8 @@ final class StreamThread extends Thread {
             tasks.checkpoint();
             if (supervisor.state() == KafkaStreams.State.RUNNING) {
                 state.deleteUnusedSince(
-                        app.time().milliseconds() - app.settings().cleanupDelayMs());
+                        app.time().milliseconds() - app.settings().cleanupDelayMs(),
+                        id -> app.findPart(id).filter(Subtopology::restorable).isPresent());
             }
         }
     }

@@ -82,6 +82,10 @@ public final class Supervisor {
         StateDirectory directory = new StateDirectory(Settings.of(config, plan).stateDir(), persistent);
         Instance app;
         try {
+            long maxAgeMs = config.getLong(StreamsConfig.STATE_CLEANUP_DIR_MAX_AGE_MS_CONFIG);
+            if (maxAgeMs > 0) {
+                directory.deleteOlderThan(time.milliseconds() - maxAgeMs);
+            }
             app = new Instance(config, plan, clients, time, directory.processId());
         } catch (RuntimeException e) {
             directory.close();

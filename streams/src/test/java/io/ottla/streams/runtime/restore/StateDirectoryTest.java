@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -31,5 +32,18 @@ class StateDirectoryTest {
             assertThat(task.toFile().list()).containsExactlyInAnyOrder("rocksdb", "own");
             assertThat(task.resolve("rocksdb").toFile().list()).containsExactly("kept");
         }
+    }
+
+    @Test
+    void theLibrarysFoldersGoAfterTheDelayUnlessOnlyTheyHaveAStore(@TempDir Path folder) throws IOException {
+        for (String task : List.of("0_0", "0_1", "1_0")) {
+            Files.createDirectories(folder.resolve(task + "/rocksdb/store"));
+            Files.setLastModifiedTime(folder.resolve(task), FileTime.fromMillis(task.equals("0_1") ? 9_000 : 1_000));
+        }
+        try (StateDirectory directory = new StateDirectory(folder, true)) {
+            new LocalState(directory).deleteUnusedSince(5_000, id -> id.subtopology() == 0);
+        }
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder(".lock", "ottla", "0_1", "1_0");
     }
 }
