@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.processor.TaskId;
@@ -65,7 +66,7 @@ class RocksMemoryTest {
 
     /** After the first compaction, one file has most of these keys. */
     @ParameterizedTest
-    @ValueSource(ints = {300_000, 3_000_000})
+    @ValueSource(ints = {400_000, 4_000_000})
     @EnabledOnOs(OS.LINUX)
     void aLookUpReadsAFewBlocksHoweverManyKeysThereAre(int keys, @TempDir Path folder) throws IOException {
         var context = new MockProcessorContext<Void, Void>(new Properties(), new TaskId(0, 0), folder.toFile());
@@ -74,7 +75,7 @@ class RocksMemoryTest {
                 .build();
         store.init(context.getStateStoreContext(), store);
         try {
-            LongStream.range(0, keys).forEach(number -> store.put(key(number * 7_919 % keys), 1L));
+            LongStream.range(0, keys).forEach(number -> store.put(key(number), 1L));
             store.commit(Map.of());
             await().atMost(Duration.ofMinutes(2))
                     .until(() -> gauges(context, "compaction-pending").sum()
@@ -93,7 +94,7 @@ class RocksMemoryTest {
     }
 
     private static String key(long number) {
-        return "customer" + (1_000_000 + number);
+        return "user-" + new SplittableRandom(number).nextLong(10_000_000_000L);
     }
 
     private static long bytesReadByThisThread() throws IOException {
