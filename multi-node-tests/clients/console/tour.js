@@ -59,6 +59,20 @@ async function createTopic(tab) {
   await capture(tab, 'settings');
 }
 
+async function setWhatHasNoEffect(tab) {
+  await tab.visit('topics');
+  await tab.ask('Create topic');
+  await tab.fill('Name', 'preallocated');
+  await tab.fill('Other settings', 'preallocate=true');
+  await tab.submit('Create', { text: 'preallocate has no effect' });
+  await capture(tab, 'no-effect');
+  await tab.press('Close');
+  await tab.visit('topics', { name: 'preallocated' });
+  await tab.askInMenu('Delete topic');
+  await tab.confirm('preallocated');
+  await tab.submit('Delete', { repeated: /not exist/ });
+}
+
 async function evolveSchema(tab) {
   await tab.visit('schemas');
   await tab.sees('No schema is registered yet');
@@ -169,6 +183,7 @@ runTour(
     signIn,
     checkModules,
     createTopic,
+    setWhatHasNoEffect,
     evolveSchema,
     ...recordSteps,
     resetGroup,
