@@ -56,7 +56,10 @@ public record LogRanges(OffsetLookup lookup, Map<TopicPartition, Long> starts, M
         return Math.max(starts.getOrDefault(partition, 0L), Math.min(offset, end(partition)));
     }
 
-    /** Each partition's offset at the {@code beginning}, the {@code end}, an {@code offset} or a {@code timestamp}. For a time it is only a lower bound; see {@link RecordTimes}. */
+    /**
+     * Each partition's offset at the {@code beginning}, the {@code end}, an {@code offset} or a {@code timestamp}. For a time it is only
+     * a lower bound; see {@link RecordTimes}.
+     */
     public Map<TopicPartition, Long> locate(String place, long at) {
         return switch (place) {
             case "end" -> each(this::end);

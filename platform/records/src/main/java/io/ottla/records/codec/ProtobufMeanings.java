@@ -125,7 +125,10 @@ final class ProtobufMeanings {
         return changed;
     }
 
-    /** Changes the field's message, or each one in its list or map. Protobuf's own types have mappings of their own, and stay; a timestamp is passed on to be checked. */
+    /**
+     * Changes the field's message, or each one in its list or map. Protobuf's own types have mappings of their own, and stay; a
+     * timestamp is passed on to be checked.
+     */
     static JsonNode eachMessage(FieldDescriptor field, JsonNode value, String path, Change change) {
         FieldDescriptor held = field.isMapField() ? field.getMessageType().findFieldByName("value") : field;
         if (held.getJavaType() != FieldDescriptor.JavaType.MESSAGE

@@ -42,7 +42,10 @@ record UndoFile(
         @Nullable String clusterId) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
-    /** What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata. {@code newOffset} took its place. */
+    /**
+     * What was committed for a partition; absent if nothing was. Programs such as Kafka Streams keep what they need in the metadata.
+     * {@code newOffset} took its place.
+     */
     record Was(
             String topic,
             @JsonProperty(required = true) int partition,

@@ -57,7 +57,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** A topic and the settings it has of its own. {@code configs} is null if the caller may not read them. {@code tiered} is empty unless it is tiered and a node's HTTP port tells of it. */
+    /**
+     * A topic and the settings it has of its own. {@code configs} is null if the caller may not read them. {@code tiered} is empty
+     * unless it is tiered and a node's HTTP port tells of it.
+     */
     record Topic(
             String name,
             String topicId,
