@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -381,7 +382,10 @@ class SafeCommandsTest {
 
         assertThat(ended.get(1, TimeUnit.MINUTES)).isZero();
         // The hint depends on the record with which a poll ended.
-        assertThat(tail.err().replace("; one has at there", "").lines()).containsExactlyInAnyOrderElementsOf(DOUBTS);
+        UnaryOperator<String> withoutHint = line -> line.replace("; one has at there", "");
+        assertThat(tail.err().lines().map(withoutHint))
+                .containsExactlyInAnyOrderElementsOf(
+                        DOUBTS.stream().map(withoutHint).toList());
     }
 
     @Test
