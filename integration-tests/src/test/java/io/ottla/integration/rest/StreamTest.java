@@ -235,6 +235,25 @@ class StreamTest {
     }
 
     @Test
+    void givesOutLargeRecordsWholeInEveryForm() {
+        String large = "aä€ह".repeat(80_000);
+        produce("large", large);
+        produce("large", "small");
+        produce("large", large);
+        List<String> values = List.of(large, "small", large);
+
+        assertThat(all("large", "?from=beginning&live=false").equals(values)).isTrue();
+        try (StreamClient stream = open("large", "?from=beginning", "Accept", EVENTS);
+                SocketClient socket = SocketClient.open(
+                        broker.httpUrl() + cluster + "/topics/large/records?from=beginning&limit=3")) {
+            assertThat(stream.values(3).equals(values)).isTrue();
+            values.forEach(
+                    value -> assertThat(socket.next().at("/value/data").asText().equals(value))
+                            .isTrue());
+        }
+    }
+
+    @Test
     void refusesWhatItDoesNotUnderstand() {
         produce("odd", "a");
         for (String query : List.of(

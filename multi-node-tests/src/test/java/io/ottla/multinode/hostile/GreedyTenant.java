@@ -51,6 +51,9 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
     /** Its record has 12 MB of empty JSON objects. */
     private static final String TREE = "tenant-tree";
 
+    /** Its records have 8 MB each, which is more than a socket's buffers take. */
+    private static final String LARGE = "tenant-large";
+
     private static final String TYPED = "tenant-typed";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -61,6 +64,7 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
         }
         JavaClients.createTopic(bootstrap, TYPED, 1, Map.of());
         write(MANY, Collections.nCopies(400, "x".repeat(900_000).getBytes(UTF_8)));
+        write(LARGE, Collections.nCopies(4, "x".repeat(8_000_000).getBytes(UTF_8)));
         write(GIANT, List.of("first".getBytes(UTF_8), new byte[100_000_000], "last".getBytes(UTF_8)));
         write(TREE, List.of(("[" + "{},".repeat(4_000_000) + "{}]").getBytes(UTF_8)));
     }
@@ -101,7 +105,8 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
         acts.put("recompression", this::hasAGiantRecordRecompressed);
         acts.put("a JSON tree", this::readsAWideDocument);
         acts.put("wide bodies", this::producesWideDocuments);
-        acts.put("stalled streams", this::opensStreamsAndReadsNothing);
+        acts.put("stalled streams", () -> opensStreamsAndReadsNothing(MANY));
+        acts.put("stalled streams of large records", () -> opensStreamsAndReadsNothing(LARGE));
         acts.put("all members", this::takesAllMembers);
         acts.put("long subscriptions", this::subscribesToManyTopics);
         acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
@@ -243,9 +248,9 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
                 .contains("413", "too many values");
     }
 
-    private void opensStreamsAndReadsNothing() {
+    private void opensStreamsAndReadsNothing(String topic) {
         List<InputStream> unread = Stream.generate(() -> mallory.start(
-                        "GET", "$C/topics/" + MANY + "/records?from=beginning", "", BodyHandlers.ofInputStream()))
+                        "GET", "$C/topics/" + topic + "/records?from=beginning", "", BodyHandlers.ofInputStream()))
                 .limit(100)
                 .map(stream -> stream.join().body())
                 .toList();

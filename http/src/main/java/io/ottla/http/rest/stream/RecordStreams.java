@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.http.rest.format.DataException;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.kafka.KafkaClients;
+import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -72,6 +73,10 @@ public final class RecordStreams {
                                 return batch;
                             }));
                         })));
+    }
+
+    ReadMemory readMemory() {
+        return pool.settings().readMemory();
     }
 
     private Opened opened(String principal, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {

@@ -20,6 +20,8 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
+import io.ottla.limits.ReadMemory;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
@@ -72,35 +74,42 @@ public final class StreamAnswer {
     /**
      * The answer.
      *
+     * @param memory counts the large records that wait for the client
      * @param positions how far the client has got before the first record; empty if events are to have no ids
      * @param format how records are told
      * @param records what comes, some records at a time
      */
     public static HttpResponse of(
             Call call,
+            ReadMemory memory,
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answer(call, positions, format, records, false, StreamAnswer::noAnswer);
+        return answer(call, memory, positions, format, records, false, StreamAnswer::noAnswer);
     }
 
     /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */
     public static HttpResponse explained(
-            Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answering(call, format, records, StreamAnswer::noAnswer);
+            Call call,
+            ReadMemory memory,
+            ChosenFormats format,
+            Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
+        return answering(call, memory, format, records, StreamAnswer::noAnswer);
     }
 
     /** The same, where the texts that a client sends on a WebSocket may get answers among the records. */
     public static HttpResponse answering(
             Call call,
+            ReadMemory memory,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
             Function<String, CompletionStage<Optional<String>>> answers) {
-        return answer(call, Optional.empty(), format, records, true, answers);
+        return answer(call, memory, Optional.empty(), format, records, true, answers);
     }
 
     private static HttpResponse answer(
             Call call,
+            ReadMemory memory,
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
@@ -108,10 +117,13 @@ public final class StreamAnswer {
             Function<String, CompletionStage<Optional<String>>> answers) {
         var limited = limited(call, records);
         call.reserveStream();
+        UnsentChunks unsent = new UnsentChunks(memory.account(Caller.principal(call.caller())));
+
         Optional<WebSocketUpgrade> upgrade = call.request().getAttribute(AttributeKeys.webSocketUpgrade);
         if (upgrade.isPresent()) {
             Source<Message, NotUsed> texts = limited.mapConcat(some -> some)
-                    .via(Rendering.each(call, format, record -> TextMessage.create(text(format, record))));
+                    .via(Rendering.each(call, format, record -> unsent.rendered(RecordOutput.one(format, record))))
+                    .via(unsent.messages());
             Source<Message, NotUsed> messages = explains ? StreamGuard.explainedMessages(texts) : texts;
             Source<Message, ?> tracked = call.exchange().delivery().track(messages.via(StreamGuard.messages(call)));
             return upgrade.get()
@@ -125,12 +137,15 @@ public final class StreamAnswer {
         MediaType preferred = call.preferred(List.of(LINES.mediaType(), EVENTS.mediaType()))
                 .orElseThrow(() -> HttpError.of(406, "HTTP 406 Not Acceptable"));
         boolean asEvents = preferred.equals(EVENTS.mediaType());
-        Source<ByteString, NotUsed> bytes =
-                asEvents ? events(call, format, positions, limited) : lines(call, format, limited);
+        Source<ByteString, NotUsed> bytes = (asEvents
+                        ? events(call, format, positions, limited)
+                        : lines(call, format, limited))
+                .map(unsent::rendered)
+                .keepAlive(SIGN_OF_LIFE, () -> asEvents ? EVENT_COMMENT : EMPTY_LINE);
+        Source<ByteString, NotUsed> chunks = explains ? StreamGuard.explained(bytes, asEvents) : bytes;
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
-                .withEntity(HttpEntities.createChunked(
-                        asEvents ? EVENTS : LINES, explains ? StreamGuard.explained(bytes, asEvents) : bytes));
+                .withEntity(HttpEntities.createChunked(asEvents ? EVENTS : LINES, chunks.via(unsent.pieces())));
     }
 
     private static CompletionStage<Optional<String>> noAnswer(String unusedText) {
@@ -156,22 +171,16 @@ public final class StreamAnswer {
                         call,
                         format,
                         some -> RecordOutput.all(format, some, record -> eventHead(positions, record), "\n\n")))
-                .keepAlive(SIGN_OF_LIFE, () -> EVENT_COMMENT)
                 .prepend(Source.single(EVENT_COMMENT));
     }
 
     private static Source<ByteString, NotUsed> lines(
             Call call, ChosenFormats format, Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return records.via(Rendering.each(call, format, some -> RecordOutput.all(format, some, record -> "", "\n")))
-                .keepAlive(SIGN_OF_LIFE, () -> EMPTY_LINE);
+        return records.via(Rendering.each(call, format, some -> RecordOutput.all(format, some, record -> "", "\n")));
     }
 
     private static String eventHead(Optional<EventIds> positions, ConsumerRecord<byte[], byte[]> record) {
         return positions.map(ids -> "id: " + ids.after(record) + "\ndata: ").orElse("data: ");
-    }
-
-    private static String text(ChosenFormats format, ConsumerRecord<byte[], byte[]> record) {
-        return RecordOutput.one(format, record).utf8String();
     }
 
     /** Ends after as many records as the call asks for. */

@@ -35,6 +35,7 @@ public final class StreamEndpoints {
     private CompletionStage<HttpResponse> open(Call call, Optional<Integer> partition) {
         ChosenFormats format = ChosenFormats.of(call, schemas);
         return streams.open(call, call.parameter("topic_name"), partition)
-                .thenApply(opened -> StreamAnswer.of(call, Optional.of(opened.positions()), format, opened.records()));
+                .thenApply(opened -> StreamAnswer.of(
+                        call, streams.readMemory(), Optional.of(opened.positions()), format, opened.records()));
     }
 }

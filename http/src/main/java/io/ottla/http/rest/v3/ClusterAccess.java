@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.limits.ReadMemory;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Handler;
@@ -27,6 +28,10 @@ final class ClusterAccess {
 
     ClusterAccess(KafkaClients kafka) {
         this.kafka = kafka;
+    }
+
+    ReadMemory readMemory() {
+        return kafka.settings().readMemory();
     }
 
     /** Answers calls to one cluster. */

@@ -131,6 +131,7 @@ final class GroupMembers {
         boolean autoCommit = consumer.descriptor().settings().autoCommit();
         HttpResponse response = StreamAnswer.of(
                 call,
+                cluster.readMemory(),
                 autoCommit ? Optional.of(new MemberPositions()) : Optional.empty(),
                 format,
                 records.filter(some -> !some.isEmpty()));

@@ -107,7 +107,11 @@ final class QueueEndpoints {
             return queues.join(worker)
                     .thenApplyAsync(
                             joined -> StreamAnswer.answering(
-                                    call, format, records(worker, limit), text -> onSocket(call, links, text)),
+                                    call,
+                                    cluster.readMemory(),
+                                    format,
+                                    records(worker, limit),
+                                    text -> onSocket(call, links, text)),
                             elsewhere);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");

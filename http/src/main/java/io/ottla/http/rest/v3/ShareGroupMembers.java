@@ -128,7 +128,11 @@ final class ShareGroupMembers {
                     id(call),
                     ShareMember.class,
                     (member, receipt) -> StreamAnswer.isWanted(call)
-                            ? StreamAnswer.explained(call, format, records(call, id(call), StreamAnswer.limit(call)))
+                            ? StreamAnswer.explained(
+                                    call,
+                                    cluster.readMemory(),
+                                    format,
+                                    records(call, id(call), StreamAnswer.limit(call)))
                             : RecordPage.response("KafkaRecord", self, format, member.read(wait, most)));
         });
     }
