@@ -184,6 +184,14 @@ class LauncherTest {
     }
 
     @Test
+    void letsAllocationsWaitForNativeCodeOnJdksThatWouldGiveUp() throws Exception {
+        String option = "-XX:GCLockerRetryAllocationCount=100";
+        assertThat(box.run("start").out()).containsSubsequence("-XX:+UnlockDiagnosticVMOptions", option);
+        box.installJava("25");
+        assertThat(box.run("start").out()).isNotEmpty().doesNotContain(option);
+    }
+
+    @Test
     void refusesAnOldJdk() throws Exception {
         box.installJava("11.0.2");
         String message = "ottla: Java 11.0.2 is too old; set JAVA_HOME to a JDK 17 or newer\n";

@@ -27,8 +27,9 @@ public final class ChildJvm {
     /** Silence is counted in checks, so that a pause of the node itself does not count against the child. */
     private static final int CHECKS_PER_LIMIT = 60;
 
-    /** The node's class archive and compiler settings shorten a child's start too. */
-    private static final String INHERITED_OPTIONS = "-XX:(SharedArchiveFile|Tier|-UsePerfData).*";
+    /** The node's class archive and compiler settings shorten a child's start too. A child runs the same native codecs. */
+    private static final String INHERITED_OPTIONS =
+            "-XX:(SharedArchiveFile|Tier|-UsePerfData|\\+UnlockDiagnostic|GCLockerRetry).*";
 
     private static final int MAX_FIRST_WORDS = 500;
 
