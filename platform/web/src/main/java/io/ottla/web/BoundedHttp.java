@@ -18,6 +18,7 @@ import akka.http.scaladsl.HttpConnectionContext$;
 import akka.http.scaladsl.HttpExt;
 import akka.http.scaladsl.settings.ServerSettings;
 import akka.japi.Pair;
+import akka.stream.Attributes;
 import akka.stream.TLSProtocol.SslTlsOutbound;
 import akka.stream.javadsl.BidiFlow;
 import akka.stream.javadsl.Flow;
@@ -38,6 +39,9 @@ import scala.jdk.javaapi.FutureConverters;
  * but not their sum, and its own binding has no place for that stage. Some layers are internal to the pinned Akka HTTP.
  */
 final class BoundedHttp {
+    /** How many pieces wait before the TLS actor. With Akka's 16, a client that stops reading holds a megabyte there. */
+    private static final int TLS_PIECES = 2;
+
     private final ActorSystem system;
     private final ServerSettings settings;
     private final MasterServerTerminator connections;
@@ -65,7 +69,7 @@ final class BoundedHttp {
                 .apply(system, settings)
                 .atop(http.serverLayer(settings, Option.empty(), log, tls.isPresent()))
                 .atop(BidiFlow.fromFlows(Flow.<SslTlsOutbound>create(), heads))
-                .atop(http.sslTlsServerStage(context))
+                .atop(http.sslTlsServerStage(context).addAttributes(Attributes.inputBuffer(TLS_PIECES, TLS_PIECES)))
                 .atop(HttpConnectionIdleTimeoutBidi$.MODULE$.apply(
                         settings.timeouts().idleTimeout(), Option.empty()));
         server = Flow.<akka.http.scaladsl.model.HttpRequest>create()

@@ -12,7 +12,7 @@ final class Footprint {
     /** The same with TLS, measured at 116 KiB. Akka's TLS actor has 89 KiB of buffers that no setting changes. */
     private static final int TLS_BYTES = 128 << 10;
 
-    /** The pieces of a response that queue up behind a full socket. Akka's TLS has buffers of 16 pieces on both of its sides. */
+    /** The pieces of a response that queue up behind a full socket. Akka's TLS has buffers on both of its sides. */
     private static final int PLAIN_OUTPUT_BYTES = 128 << 10;
 
     private static final int TLS_OUTPUT_BYTES = 1 << 20;
