@@ -1,7 +1,6 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.store.Cursor;
-import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.KeyValue;
@@ -10,6 +9,7 @@ import org.apache.kafka.streams.kstream.Window;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
 
@@ -70,12 +70,12 @@ public final class SessionAggregate extends WindowAggregate {
     }
 
     @Override
-    List<KeyValue<Windowed<Object>, ValueAndTimestamp<Object>>> read(long from, long to) {
-        return byEnd(Cursor.map(
+    KeyValueIterator<Windowed<Object>, ValueAndTimestamp<Object>> read(long from, long to) {
+        return Cursor.map(
                 sessions.findSessions(from, to),
                 (key, row) -> KeyValue.pair(
                         key,
                         ValueAndTimestamp.makeAllowNullable(
-                                out.format.valueOf(row), key.window().end()))));
+                                out.format.valueOf(row), key.window().end())));
     }
 }

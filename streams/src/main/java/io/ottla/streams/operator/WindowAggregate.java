@@ -52,9 +52,9 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
     /** The smallest time by which the store files a window that is still open at this close time. */
     abstract long firstOpen(long closeTime);
 
-    /** Reads the windows that the store files under these times, both included, in the order of their end. */
-    List<KeyValue<Windowed<Object>, ValueAndTimestamp<Object>>> read(long from, long to) {
-        return byEnd(Cursor.map(windowStore().fetchAll(from, to), (key, row) -> KeyValue.pair(key, stamped(row))));
+    /** Reads the windows that the store files under these times, both included. A built-in store gives them by their end. */
+    KeyValueIterator<Windowed<Object>, ValueAndTimestamp<Object>> read(long from, long to) {
+        return Cursor.map(windowStore().fetchAll(from, to), (key, row) -> KeyValue.pair(key, stamped(row)));
     }
 
     /** Whether a record of this time starts a search for closed windows. */
@@ -178,10 +178,14 @@ abstract class WindowAggregate implements Consumer<Record<Object, Object>> {
             long to = firstOpen(closeTime) - 1;
             if (from <= to) {
                 long began = context.api().currentSystemTimeMs();
-                var closed = hold.reveal(() -> read(from, to));
-                closed.forEach(row ->
-                        context.emit(cause, row.key, new Change(row.value.value(), null, true), row.value.timestamp()));
-                emitted.record(closed.size());
+                long count = 0;
+                try (var closed = hold.reveal(() -> read(from, to))) {
+                    for (; closed.hasNext(); count++) {
+                        var row = closed.next();
+                        context.emit(cause, row.key, new Change(row.value.value(), null, true), row.value.timestamp());
+                    }
+                }
+                emitted.record((double) count);
                 latency.record((double) (context.api().currentSystemTimeMs() - began));
             }
             context.task().progress().put(store.name(), closeTime);

@@ -1,6 +1,5 @@
 package io.ottla.streams.store;
 
-import java.util.Comparator;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byte[]> {
 
     ByteSessionStore(String name, boolean persistent, long retentionMs) {
-        super(name, persistent, retentionMs);
+        super(name, persistent, retentionMs, true);
     }
 
     @Override
@@ -93,12 +92,7 @@ class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byt
 
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(long earliestEnd, long latestEnd) {
-        var found = Cursor.drain(slots(null, null, earliestEnd, latestEnd, false));
-        // Kafka orders sessions with the same end by start on disk, and by key in memory.
-        if (persistent()) {
-            found.sort(Comparator.comparingLong(entry -> entry.key.second()));
-        }
-        return sessions(sortedByTime(Cursor.of(found.iterator()), false), Long.MAX_VALUE);
+        return sessions(slotsByTime(null, null, earliestEnd, latestEnd, false), Long.MAX_VALUE);
     }
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> find(

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** The life cycle that all built-in byte stores share. */
 abstract class ByteStore implements StateStore {
     final SortedBytes data;
+
+    /** What {@link #data} rests on. It has no writes that are held back. */
+    final SortedBytes base;
+
     private final String name;
     private volatile boolean open;
 
@@ -24,6 +28,7 @@ abstract class ByteStore implements StateStore {
 
     ByteStore(String name, SortedBytes data) {
         this.name = name;
+        this.base = data;
         this.data = data instanceof RocksBytes ? new StagedBytes(data) : data;
     }
 
@@ -42,6 +47,11 @@ abstract class ByteStore implements StateStore {
         if (owner != null && !restoring) {
             owner.droppedExpired(time);
         }
+    }
+
+    /** Runs writes that need not be readable before the last is done. */
+    void batch(Runnable writes) {
+        data.batch(writes);
     }
 
     /** Reads what {@link #save} wrote. */

@@ -21,7 +21,7 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
 
     /** The second argument matters only to a store with headers; see {@link StoreLayout#unrecorded}. */
     ByteWindowStore(StoreSuppliers.WindowShape shape, @Nullable ValueFormat unrecorded) {
-        super(shape.name(), shape.persistent(), shape.retentionMs());
+        super(shape.name(), shape.persistent(), shape.retentionMs(), false);
         this.shape = shape;
         this.unrecorded = unrecorded;
     }
@@ -138,9 +138,11 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> windows(
             @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long from, long to, boolean reverse) {
-        var found = slots(keyFrom, keyTo, Math.max(from, oldestLiveTime()), to, reverse);
+        long live = Math.max(from, oldestLiveTime());
         return Cursor.map(
-                shape.timeOrdered() ? sortedByTime(found, reverse) : found,
+                shape.timeOrdered() || isSearchedForResults()
+                        ? slotsByTime(keyFrom, keyTo, live, to, reverse)
+                        : slots(keyFrom, keyTo, live, to, reverse),
                 (slot, value) -> KeyValue.pair(windowed(slot.key(), slot.time(), shape.sizeMs()), value));
     }
 

@@ -63,6 +63,10 @@ public final class ExpiryHold {
         overdue = condition;
     }
 
+    boolean isRevealed() {
+        return revealed;
+    }
+
     long keptFrom() {
         return keptFrom;
     }

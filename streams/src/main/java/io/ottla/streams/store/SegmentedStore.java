@@ -1,9 +1,8 @@
 package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.kafka.common.utils.Bytes;
@@ -34,12 +33,14 @@ abstract class SegmentedStore extends ByteStore {
     private @Nullable CacheBudget cacheAbove;
     private long threadBytesSeen;
     private final NavigableSet<Long> segments = new ConcurrentSkipListSet<>();
+    private final TimeIndex index;
     private final long retentionMs;
     private volatile long segmentMs;
     private volatile long streamTime = -1;
 
-    SegmentedStore(String name, boolean persistent, long retentionMs) {
+    SegmentedStore(String name, boolean persistent, long retentionMs, boolean sessions) {
         super(name, persistent);
+        this.index = new TimeIndex(data, base, sessions);
         this.retentionMs = retentionMs;
         this.segmentMs = segmentMs(persistent, retentionMs);
     }
@@ -67,6 +68,7 @@ abstract class SegmentedStore extends ByteStore {
         segments.clear();
         if (persistent()) {
             adoptSegmentLength();
+            index.clear();
         }
         for (long next = 0; next >= 0; next = segments.last() + 1) {
             try (var entries = data.scan(OrderedKeys.bytesOf(next), OrderedKeys.bytesOf(Long.MIN_VALUE), false)) {
@@ -97,6 +99,16 @@ abstract class SegmentedStore extends ByteStore {
         if (counter(SEGMENT_LENGTH, 0) != segmentMs) {
             saveCounter(SEGMENT_LENGTH, segmentMs);
         }
+    }
+
+    @Override
+    void batch(Runnable writes) {
+        index.batch(writes);
+    }
+
+    /** Whether the search for final results is reading. */
+    boolean isSearchedForResults() {
+        return hold.isRevealed();
     }
 
     /** From now on, entries stay readable for as long as a cache of this budget would hold them. */
@@ -133,11 +145,16 @@ abstract class SegmentedStore extends ByteStore {
         if (!segments.isEmpty() && segments.first() < oldest) {
             data.deleteRange(OrderedKeys.bytesOf(segments.first()), OrderedKeys.bytesOf(oldest));
             segments.headSet(oldest).clear();
+            index.expire(oldest, oldest * segmentMs);
         }
         long segment = Math.floorDiv(time, segmentMs);
         if (segment >= oldest) {
             segments.add(segment);
-            data.put(OrderedKeys.encode(segment, key, time, second), value);
+            byte[] encoded = OrderedKeys.encode(segment, key, time, second);
+            data.put(encoded, value);
+            if (value != null) {
+                index.written(segment, encoded);
+            }
         } else if (value != null) {
             droppedExpired(time);
         }
@@ -163,16 +180,15 @@ abstract class SegmentedStore extends ByteStore {
                 : data.get(OrderedKeys.encode(segment, key, time, second));
     }
 
+    /** The entries by segment, and within a segment by key. */
     KeyValueIterator<Slot, byte[]> slots(
             @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long timeFrom, long to, boolean reverse) {
         long from = Math.max(0, timeFrom);
-        if (from > to || (keyFrom != null && keyTo != null && keyFrom.compareTo(keyTo) > 0)) {
+        if (keyFrom != null && keyTo != null && keyFrom.compareTo(keyTo) > 0) {
             return Cursor.empty();
         }
-        NavigableSet<Long> touched = segments.subSet(from / segmentMs, true, to / segmentMs, true);
-        Iterator<Long> order = reverse ? touched.descendingIterator() : touched.iterator();
         KeyValueIterator<byte[], byte[]> entries = Cursor.concat(
-                order,
+                segmentsOf(from, to, reverse),
                 segment -> data.scan(
                         keyFrom == null ? OrderedKeys.bytesOf(segment) : OrderedKeys.encode(segment, keyFrom, from),
                         OrderedKeys.afterPrefix(
@@ -180,16 +196,43 @@ abstract class SegmentedStore extends ByteStore {
                         reverse));
         return Cursor.map(entries, (key, value) -> {
             long time = OrderedKeys.longFromEnd(key, 2 * Long.BYTES);
-            return time < from || time > to
-                    ? null
-                    : KeyValue.pair(
-                            new Slot(OrderedKeys.key(key), time, OrderedKeys.longFromEnd(key, Long.BYTES)), value);
+            return time < from || time > to ? null : KeyValue.pair(slotOf(key), value);
         });
     }
 
-    static KeyValueIterator<Slot, byte[]> sortedByTime(KeyValueIterator<Slot, byte[]> entries, boolean reverse) {
-        List<KeyValue<Slot, byte[]>> all = Cursor.drain(entries);
-        all.sort(Comparator.comparingLong(entry -> reverse ? -entry.key.time() : entry.key.time()));
-        return Cursor.of(all.iterator());
+    /** The same entries by time. As in Kafka, sessions with the same end come by start on disk, and by key in memory. */
+    KeyValueIterator<Slot, byte[]> slotsByTime(
+            @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long timeFrom, long to, boolean reverse) {
+        // A segment in memory has one time, and the entries of one key sort by time.
+        if (!persistent() || (keyFrom != null && keyFrom.equals(keyTo))) {
+            return slots(keyFrom, keyTo, timeFrom, to, reverse);
+        }
+        long from = Math.max(0, timeFrom);
+        KeyValueIterator<byte[], byte[]> keys = Cursor.concat(segmentsOf(from, to, reverse), segment -> {
+            long first = segment * segmentMs;
+            return index.keys(segment, Math.max(from, first), first + Math.min(to - first, segmentMs - 1), reverse);
+        });
+        return Cursor.map(keys, (key, unused) -> {
+            Slot slot = slotOf(key);
+            boolean wanted = (keyFrom == null || slot.key().compareTo(keyFrom) >= 0)
+                    && (keyTo == null || slot.key().compareTo(keyTo) <= 0);
+            byte[] value = wanted ? data.get(key) : null;
+            return value == null ? null : KeyValue.pair(slot, value);
+        });
+    }
+
+    private Iterator<Long> segmentsOf(long from, long to, boolean reverse) {
+        if (from > to) {
+            return Collections.emptyIterator();
+        }
+        NavigableSet<Long> touched = segments.subSet(from / segmentMs, true, to / segmentMs, true);
+        return reverse ? touched.descendingIterator() : touched.iterator();
+    }
+
+    private static Slot slotOf(byte[] key) {
+        return new Slot(
+                OrderedKeys.key(key),
+                OrderedKeys.longFromEnd(key, 2 * Long.BYTES),
+                OrderedKeys.longFromEnd(key, Long.BYTES));
     }
 }

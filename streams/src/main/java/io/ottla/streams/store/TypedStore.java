@@ -119,7 +119,7 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
                 if (inner instanceof VersionedBytesStore || logsPosition) {
                     restores.run();
                 } else if (inner instanceof ByteStore builtIn) {
-                    builtIn.data.batch(restores);
+                    builtIn.batch(restores);
                 } else {
                     callback.together(restores);
                 }

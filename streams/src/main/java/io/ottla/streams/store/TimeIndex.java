@@ -1,0 +1,102 @@
+package io.ottla.streams.store;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.apache.kafka.streams.KeyValue;
+import org.apache.kafka.streams.state.KeyValueIterator;
+
+/**
+ * Lists the entries of a {@link SegmentedStore} on disk by their time. A segment is indexed when it is first read in that order, so
+ * other stores pay nothing. The index is dropped whenever the store opens, because an earlier release may have written meanwhile.
+ * It may name entries that are gone, so it needs no part in transactions.
+ *
+ * <pre>
+ * | 0x80 | time: 8 | start of a session, or 0: 8 | the entry's key |
+ * </pre>
+ */
+final class TimeIndex {
+    /** Sorts behind all segments, and before the store's counters. */
+    private static final byte PREFIX = (byte) 0x80;
+
+    private static final int HEAD_BYTES = 1 + 2 * Long.BYTES;
+
+    /** As long as a timestamp, so that a {@link FormatUpgrade} can take it for a value. */
+    private static final byte[] VALUE = new byte[Long.BYTES];
+
+    private final NavigableSet<Long> segments = new TreeSet<>();
+    private final SortedBytes entries;
+    private final SortedBytes files;
+    private final boolean sessions;
+
+    /** The index goes straight to {@code files}, on which {@code entries} rests. */
+    TimeIndex(SortedBytes entries, SortedBytes files, boolean sessions) {
+        this.entries = entries;
+        this.files = files;
+        this.sessions = sessions;
+    }
+
+    synchronized void clear() {
+        segments.clear();
+        byte[] from = {PREFIX};
+        byte[] until = {PREFIX + 1};
+        try (var left = files.scan(from, until, false)) {
+            if (left.hasNext()) {
+                files.deleteRange(from, until);
+            }
+        }
+    }
+
+    /** Call after an entry is written. */
+    synchronized void written(long segment, byte[] key) {
+        if (segments.contains(segment)) {
+            add(key);
+        }
+    }
+
+    /** Runs writes that are readable only when the last is done. No segment is indexed meanwhile. */
+    synchronized void batch(Runnable writes) {
+        entries.batch(writes);
+    }
+
+    /** Forgets the segments before this one, which begins at this time. */
+    synchronized void expire(long segment, long time) {
+        if (!segments.headSet(segment).isEmpty()) {
+            segments.headSet(segment).clear();
+            files.deleteRange(startOf(0), startOf(time));
+        }
+    }
+
+    /** The keys of a segment's entries between two of its times, both included. */
+    KeyValueIterator<byte[], byte[]> keys(long segment, long from, long to, boolean reverse) {
+        index(segment);
+        return Cursor.map(
+                files.scan(startOf(from), OrderedKeys.afterPrefix(startOf(to)), reverse),
+                (key, unused) -> KeyValue.pair(Arrays.copyOfRange(key, HEAD_BYTES, key.length), unused));
+    }
+
+    private synchronized void index(long segment) {
+        if (segments.contains(segment)) {
+            return;
+        }
+        byte[] prefix = OrderedKeys.bytesOf(segment);
+        try (var all = entries.scan(prefix, OrderedKeys.afterPrefix(prefix), false)) {
+            all.forEachRemaining(entry -> add(entry.key));
+        }
+        segments.add(segment);
+    }
+
+    private void add(byte[] key) {
+        ByteBuffer indexed = ByteBuffer.allocate(HEAD_BYTES + key.length)
+                .put(PREFIX)
+                .putLong(OrderedKeys.longFromEnd(key, 2 * Long.BYTES))
+                .putLong(sessions ? OrderedKeys.longFromEnd(key, Long.BYTES) : 0)
+                .put(key);
+        files.put(indexed.array(), VALUE);
+    }
+
+    private static byte[] startOf(long time) {
+        return ByteBuffer.allocate(1 + Long.BYTES).put(PREFIX).putLong(time).array();
+    }
+}

@@ -1,0 +1,196 @@
+package io.ottla.streams.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.streams.task.RunningTask;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.EmitStrategy;
+import org.apache.kafka.streams.kstream.JoinWindows;
+import org.apache.kafka.streams.kstream.Joined;
+import org.apache.kafka.streams.kstream.KStream;
+import org.apache.kafka.streams.kstream.Materialized;
+import org.apache.kafka.streams.kstream.SessionWindows;
+import org.apache.kafka.streams.kstream.SlidingWindows;
+import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.rocksdb.RocksDBException;
+
+/** With ten times the state, an operator reads no more for a record and holds no more heap. */
+@Isolated
+@Tag("system")
+@Tag("part:streams")
+class StateSizeTest {
+    private static final int FEW_KEYS = 4_000;
+    private static final int PROBES = 200;
+
+    /** The smallest object for each key would exceed this. */
+    private static final int HEAP_BYTES_PER_KEY = 15;
+
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final long START_MS = HOUR.toMillis() * 10;
+    private static final EmitStrategy ON_CLOSE = EmitStrategy.onWindowClose();
+
+    /** Each record starts a search for closed windows. */
+    private static final Map<String, Object> SETTINGS = Map.of(
+            "statestore.cache.max.bytes", 10_000L,
+            "__emit.interval.ms.kstreams.windowed.aggregation__", 0L,
+            "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
+
+    @TempDir
+    Path folder;
+
+    /** Each reads the topic "in". Joins also read "other". */
+    enum Operator {
+        COUNT((in, builder) -> in.groupByKey().count()),
+        COGROUP((in, builder) ->
+                in.groupByKey().<String>cogroup((key, value, sum) -> value).aggregate(() -> "")),
+        TUMBLING((in, builder) ->
+                in.groupByKey().windowedBy(TimeWindows.ofSizeWithNoGrace(HOUR)).count()),
+        TUMBLING_FINAL((in, builder) -> in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(HOUR))
+                .emitStrategy(ON_CLOSE)
+                .count()),
+        TUMBLING_FINAL_IN_OWN_STORE((in, builder) -> in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(HOUR))
+                .emitStrategy(ON_CLOSE)
+                .count(Materialized.as(Stores.persistentTimestampedWindowStore("own", HOUR, HOUR, false)))),
+        HOPPING_FINAL((in, builder) -> in.groupByKey()
+                .windowedBy(TimeWindows.ofSizeWithNoGrace(HOUR).advanceBy(HOUR.dividedBy(3)))
+                .emitStrategy(ON_CLOSE)
+                .count()),
+        SLIDING((in, builder) -> in.groupByKey()
+                .windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(HOUR))
+                .count()),
+        SLIDING_FINAL((in, builder) -> in.groupByKey()
+                .windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(HOUR))
+                .emitStrategy(ON_CLOSE)
+                .count()),
+        SESSION((in, builder) -> in.groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(HOUR))
+                .count()),
+        SESSION_FINAL((in, builder) -> in.groupByKey()
+                .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(HOUR))
+                .emitStrategy(ON_CLOSE)
+                .count()),
+        STREAM_JOIN((in, builder) -> in.join(
+                builder.<String, String>stream("other"),
+                String::concat,
+                JoinWindows.ofTimeDifferenceWithNoGrace(HOUR))),
+        OUTER_JOIN((in, builder) -> in.outerJoin(
+                builder.<String, String>stream("other").filter((key, value) -> false),
+                (left, right) -> left,
+                JoinWindows.ofTimeDifferenceWithNoGrace(HOUR))),
+        LOOKUP_JOIN((in, builder) -> in.join(builder.<String, String>table("other"), String::concat)),
+        LOOKUP_JOIN_WITH_GRACE((in, builder) -> in.join(
+                builder.<String, String>table(
+                        "other",
+                        Materialized.as(Stores.persistentVersionedKeyValueStore("versions", HOUR.multipliedBy(2)))),
+                String::concat,
+                Joined.<String, String, String>as("late").withGracePeriod(HOUR))),
+        TABLE_JOIN((in, builder) -> in.toTable().join(builder.<String, String>table("other"), String::concat));
+
+        @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+        private final BiConsumer<KStream<String, String>, StreamsBuilder> wiring;
+
+        Operator(BiConsumer<KStream<String, String>, StreamsBuilder> wiring) {
+            this.wiring = wiring;
+        }
+
+        StreamsBuilder topology() {
+            StreamsBuilder builder = new StreamsBuilder();
+            wiring.accept(builder.stream("in"), builder);
+            return builder;
+        }
+    }
+
+    private record Cost(long bytesRead, long heapBytes) {}
+
+    @ParameterizedTest
+    @EnumSource
+    void aRecordCostsTheSameWithTenTimesTheKeys(Operator operator) throws RocksDBException {
+        Cost few = cost(operator, FEW_KEYS);
+        Cost many = cost(operator, 10 * FEW_KEYS);
+
+        assertThat(many.bytesRead()).as("bytes read for a record").isLessThanOrEqualTo(2 * few.bytesRead() + 64);
+        assertThat(many.heapBytes() - few.heapBytes()).as("live heap").isLessThan(9L * FEW_KEYS * HEAP_BYTES_PER_KEY);
+    }
+
+    /** The probes come an hour after the first key, so each closes at most the window of one key. */
+    private Cost cost(Operator operator, int keys) throws RocksDBException {
+        StreamsBuilder topology = operator.topology();
+        List<String> inputs =
+                topology.build().describe().toString().contains("[other]") ? List.of("other", "in") : List.of("in");
+        try (StoreCosts costs = new StoreCosts(folder.resolve("counters" + keys));
+                RunningTask task = RunningTask.start(topology, folder.resolve("task" + keys), SETTINGS)) {
+            feed(task, inputs, keys, START_MS);
+            task.commit();
+            task.sent.clear();
+            long heapBytes = StoreCosts.liveHeap();
+            long laterMs = START_MS + HOUR.toMillis();
+            feed(task, inputs, PROBES, laterMs);
+            return new Cost(costs.bytesReadBy(() -> feed(task, inputs, PROBES, laterMs + PROBES)) / PROBES, heapBytes);
+        }
+    }
+
+    private static void feed(RunningTask task, List<String> inputs, int keys, long fromMs) {
+        for (int key = 0; key < keys; key++) {
+            for (String input : inputs) {
+                task.pipe(input, "key-" + (1_000_000 + key), "value", fromMs + key);
+            }
+            task.sent.clear();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TUMBLING_FINAL", "SLIDING_FINAL", "SESSION_FINAL"})
+    void closedWindowsAreNotCopiedToTheHeap(Operator kind) {
+        int keys = 5_000;
+        String value = "x".repeat(8_000);
+        AtomicLong results = new AtomicLong();
+        AtomicLong heapAtFirstResult = new AtomicLong();
+        StreamsBuilder builder = new StreamsBuilder();
+        var group = builder.<String, String>stream("in").groupByKey();
+        var table = switch (kind) {
+            case TUMBLING_FINAL ->
+                group.windowedBy(TimeWindows.ofSizeWithNoGrace(HOUR))
+                        .emitStrategy(ON_CLOSE)
+                        .reduce(String::concat);
+            case SLIDING_FINAL ->
+                group.windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(HOUR))
+                        .emitStrategy(ON_CLOSE)
+                        .reduce(String::concat);
+            default ->
+                group.windowedBy(SessionWindows.ofInactivityGapWithNoGrace(HOUR))
+                        .emitStrategy(ON_CLOSE)
+                        .reduce(String::concat);
+        };
+        table.toStream().foreach((window, sum) -> {
+            if (results.getAndIncrement() == 0) {
+                heapAtFirstResult.set(StoreCosts.liveHeap());
+            }
+        });
+        try (RunningTask task = RunningTask.start(builder, folder, SETTINGS)) {
+            for (int key = 0; key < keys; key++) {
+                task.pipe("in", "key-" + key, value, START_MS);
+                task.sent.clear();
+            }
+            long before = StoreCosts.liveHeap();
+
+            task.pipe("in", "last", "", START_MS + 2 * HOUR.toMillis());
+
+            assertThat(results).hasValue(keys);
+            assertThat(heapAtFirstResult.get() - before).isLessThan(keys * (long) value.length() / 10);
+        }
+    }
+}
