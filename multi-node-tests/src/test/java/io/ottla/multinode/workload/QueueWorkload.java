@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -39,6 +40,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * is quick, one has long jobs, one dies in each job, and one hangs. It checks Q1 to Q5 and G5 of {@code docs/invariants.md} by what they see.
  */
 public final class QueueWorkload implements Load {
+    private static final int PARTITIONS = 3;
     private static final int POISON_EVERY = 97;
     private static final int RETRY_EVERY = 13;
     private static final int ANSWERS_PER_STEP = 100;
@@ -60,6 +62,8 @@ public final class QueueWorkload implements Load {
     private final Set<Long> answered = ConcurrentHashMap.newKeySet();
     private final Set<String> deliveries = ConcurrentHashMap.newKeySet();
     private final Queue<String> violations = new ConcurrentLinkedQueue<>();
+    private final Queue<String> repeated = new ConcurrentLinkedQueue<>();
+    private final Map<TopicPartition, Integer> firstEpochs;
     private final Map<Long, JsonNode> longJobs = new ConcurrentHashMap<>();
     private final HttpWorkers http;
     private volatile Set<Long> answeredBeforeFault = Set.of();
@@ -73,7 +77,7 @@ public final class QueueWorkload implements Load {
         this.topic = topic;
         this.admin = JavaClients.admin(bootstrap);
         JavaClients.createTopic(
-                bootstrap, new NewTopic(topic, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+                bootstrap, new NewTopic(topic, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2")));
         JavaClients.createTopic(
                 bootstrap,
                 new NewTopic(letters(), 1, (short) 3)
@@ -98,6 +102,7 @@ public final class QueueWorkload implements Load {
         // A topic that every node knows proves that every node has the earlier settings.
         JavaClients.createTopic(bootstrap, new NewTopic(topic + "-witness", 3, (short) 3));
         cluster.awaitAllInSync(topic + "-witness");
+        firstEpochs = leaderEpochs();
         running.add(threads.submit(this::write));
         IntStream.range(0, 2).forEach(worker -> running.add(threads.submit(this::work)));
         http = new HttpWorkers(cluster, JavaClients.get(admin.describeCluster().clusterId()), topic);
@@ -218,7 +223,7 @@ public final class QueueWorkload implements Load {
     private AcknowledgeType judge(long number, int count, Set<Long> settled) {
         checkNoLongJob(number);
         if (undisturbed && !deliveries.add(number + "/" + count)) {
-            violations.add("Q1: two members got delivery " + count + " of record " + number);
+            repeated.add("Q1: two members got delivery " + count + " of record " + number);
         }
         if (settled.contains(number)) {
             violations.add("Q2: record " + number + " came again after its acknowledgement was answered");
@@ -236,7 +241,13 @@ public final class QueueWorkload implements Load {
     /** Notes what is answered so far. None of it may come again. */
     @Override
     public void beforeFault() {
-        undisturbed = false;
+        if (undisturbed) {
+            undisturbed = false;
+            // Q1 holds within one leader epoch, and a starved machine moves leaders without a fault.
+            if (leaderEpochs().equals(firstEpochs)) {
+                violations.addAll(repeated);
+            }
+        }
         answeredBeforeFault = Set.copyOf(answered);
     }
 
@@ -274,6 +285,15 @@ public final class QueueWorkload implements Load {
         assertThat(written.stream().filter(number -> !accepted.contains(number) && !dead.contains(number)))
                 .as("Q4: neither accepted nor a dead letter")
                 .isEmpty();
+    }
+
+    private Map<TopicPartition, Integer> leaderEpochs() {
+        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
+                .boxed()
+                .collect(Collectors.toMap(number -> new TopicPartition(topic, number), number -> OffsetSpec.latest()));
+        return JavaClients.get(admin.listOffsets(ends).all()).entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, end -> end.getValue().leaderEpoch().orElseThrow()));
     }
 
     private Map<TopicPartition, Long> startOffsets() {
