@@ -152,6 +152,16 @@ async function offerRemedies(tab) {
   await tab.page.unrouteAll({ behavior: 'wait' });
 }
 
+async function warnOfADeniedSubject(tab) {
+  await tab.page.route('**/sample?subject=payments-value*', (route) => route.fulfill({ json: { denied: true } }));
+  await tab.visit('topics', { name: 'payments' });
+  await tab.ask('Produce');
+  await tab.sees('You may not see whether the subject payments-value exists.');
+  await capture(tab, 'denied-subject');
+  await tab.press('Cancel');
+  await tab.page.unrouteAll({ behavior: 'wait' });
+}
+
 async function abortTransaction(tab) {
   await tab.visit('transactions');
   await tab.sees('No hanging transaction was found');
@@ -189,6 +199,7 @@ runTour(url, [
   manageAcls,
   manageQuotas,
   offerRemedies,
+  warnOfADeniedSubject,
   abortTransaction,
   signOut,
 ]);
