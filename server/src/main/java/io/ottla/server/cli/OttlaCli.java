@@ -12,6 +12,7 @@ import io.ottla.server.cli.command.Utf8Arguments;
 import io.ottla.server.cli.connect.ConnectCommand;
 import io.ottla.server.cli.dev.DevCommand;
 import io.ottla.server.cli.dev.StartCommand;
+import io.ottla.server.cli.group.ApplicationResetCommand;
 import io.ottla.server.cli.group.GroupCommand;
 import io.ottla.server.cli.mirror.LinkCommand;
 import io.ottla.server.cli.mirror.MirrorCommand;
@@ -171,7 +172,9 @@ public final class OttlaCli {
 
     private void addStreamsCommands(OttlaCommand ottla) {
         root.addSubcommand(new StreamsCommand(console));
-        Present.in(root.getSubcommands(), "streams").addSubcommand(new StreamsRunCommand(ottla));
+        Present.in(root.getSubcommands(), "streams")
+                .addSubcommand(new StreamsRunCommand(ottla))
+                .addSubcommand(new ApplicationResetCommand(console));
     }
 
     private void addSecurityCommands() {

@@ -79,6 +79,10 @@ final class GroupResetCommand implements Callable<Integer> {
 
     /** What one partition's offset was and will be. */
     record Move(String topic, int partition, @Nullable Long committedOffset, long newOffset) {
+        static Move of(GroupReset.Change change) {
+            return new Move(change.partition().topic(), change.partition().partition(), change.from(), change.to());
+        }
+
         TopicPartition topicPartition() {
             return new TopicPartition(topic, partition);
         }
@@ -99,10 +103,7 @@ final class GroupResetCommand implements Callable<Integer> {
             GroupPositions positions = reset.positions();
             GroupReset.Plan plan =
                     reset.plan(partitions(admin, allTopics ? whole(reset.topics()) : selections), target, allTopics);
-            List<Move> moves = plan.changes().stream()
-                    .map(one ->
-                            new Move(one.partition().topic(), one.partition().partition(), one.from(), one.to()))
-                    .toList();
+            List<Move> moves = plan.changes().stream().map(Move::of).toList();
             if (target instanceof ResetTarget.ToTime time) {
                 console.err().println(Times.understood(time.instant()));
             }
@@ -136,7 +137,7 @@ final class GroupResetCommand implements Callable<Integer> {
         return TopicSelection.resolve(selections, Topics.describe(cluster, admin, names));
     }
 
-    private static Map<TopicPartition, OffsetAndMetadata> offsets(List<Move> moves) {
+    static Map<TopicPartition, OffsetAndMetadata> offsets(List<Move> moves) {
         return moves.stream()
                 .collect(Collectors.toMap(Move::topicPartition, move -> new OffsetAndMetadata(move.newOffset())));
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** The {@code streams} commands that call a node. */
-@Command(name = "streams", description = "Run, inspect and stop Kafka Streams applications.")
+@Command(name = "streams", description = "Run, inspect, stop and reset Kafka Streams applications.")
 public final class StreamsCommand extends CommandGroup {
     private final Console console;
 

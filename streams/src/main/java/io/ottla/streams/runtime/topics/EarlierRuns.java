@@ -49,7 +49,7 @@ public final class EarlierRuns {
         if (found == Layout.EARLIER) {
             LOG.warn(
                     "Application {} keeps the optimized topology of Ottla 0.1.0, because its state and its unread records fit that one."
-                            + " Kafka Streams would not find that state. To change over, stop all instances and reset the application,"
+                            + " Kafka Streams would not find that state. To change over, stop all instances and run 'ottla streams reset',"
                             + " or use a new application.id. topology.layout=0.1.0 keeps the topology without this warning",
                     app.settings().applicationId());
         }

@@ -112,7 +112,7 @@ public record InternalTopics(Instance app, LocalState state) {
             int count = existing.getOrDefault(name, topic.numPartitions());
             if (count != topic.numPartitions()) {
                 throw new TopologyException("internal topic " + name + " has " + count + " partitions but needs "
-                        + topic.numPartitions() + "; reset the application or use a new application.id");
+                        + topic.numPartitions() + "; run 'ottla streams reset' or use a new application.id");
             }
         });
         Map<String, NewTopic> missing = new TreeMap<>(wanted);

@@ -41,7 +41,7 @@ public final class WindowedKeys {
             LOG.warn(
                     "Application {} keeps partitioning windowed keys by their inner key at {}, because its state is placed so."
                             + " Kafka Streams hashes the whole key and would not find that state. To change over, stop all"
-                            + " instances and reset the application, or use a new application.id. {}=inner keeps the"
+                            + " instances and run 'ottla streams reset', or use a new application.id. {}=inner keeps the"
                             + " placement without this warning",
                     app.settings().applicationId(),
                     sinks.stream()
