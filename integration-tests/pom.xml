@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams-scala_${scala.binary}</artifactId>
-      <!-- The version of the API that the streams module implements. -->
+      <!-- Older than the API of the streams module, whose earlier applications must keep running. -->
       <version>4.3.1</version>
       <scope>test</scope>
       <exclusions>

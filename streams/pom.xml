@@ -22,7 +22,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <!-- That of Kafka Streams 4.3.1: applications compile their RocksDBConfigSetter against it.
+      <!-- That of Kafka Streams 4.4.0: applications compile their RocksDBConfigSetter against it.
            An earlier release must also open the state folders again after a rollback. -->
       <version>10.1.3</version>
     </dependency>
@@ -44,17 +44,17 @@
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-clients</artifactId>
-                  <version>4.3.1</version>
+                  <version>4.4.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-streams</artifactId>
-                  <version>4.3.1</version>
+                  <version>4.4.0</version>
                 </artifactItem>
                 <artifactItem>
                   <groupId>org.apache.kafka</groupId>
                   <artifactId>kafka-streams-test-utils</artifactId>
-                  <version>4.3.1</version>
+                  <version>4.4.0</version>
                 </artifactItem>
               </artifactItems>
             </configuration>

@@ -87,6 +87,23 @@ class StreamsGroupTest extends OnCluster {
         assertThat(failure).isNotDone();
     }
 
+    @Test
+    void aStaticMemberTakesItsTasksUpAgainAfterARestart() {
+        settings.put("group.instance.id", "static");
+        write("a");
+        KafkaStreams first = startAs("one", counter());
+        awaitValue(first, "a", 1L);
+        first.close();
+        assertThat(describe().members())
+                .singleElement()
+                .satisfies(member -> assertThat(member.instanceId()).contains("static-1"));
+        write("a");
+
+        awaitValue(startAs("one", counter()), "a", 2L);
+
+        assertThat(describe().members()).hasSize(1);
+    }
+
     /** A client sees the raise of the cluster's level to 3 as this change of the feature. */
     @Test
     void anApplicationStaysClassicUntilAllItsInstancesHaveStopped() {

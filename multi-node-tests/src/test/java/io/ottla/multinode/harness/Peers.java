@@ -35,7 +35,14 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
 
     /** Starts a program like {@link #startSource}, with Ottla's jar in place of the kafka-streams jar. */
     public PeerProcess startOnOttlaStreams(Path dir, String source, String... arguments) {
-        return launch(dir, onOttlaStreams(), Build.peerSources().resolve(source).toString(), arguments);
+        return startOnOttlaStreams(dir, List.of(), source, arguments);
+    }
+
+    /** The same with options for its JVM. */
+    public PeerProcess startOnOttlaStreams(Path dir, List<String> options, String source, String... arguments) {
+        List<String> words = onOttlaStreams();
+        words.addAll(options);
+        return launch(dir, words, Build.peerSources().resolve(source).toString(), arguments);
     }
 
     /** Starts a class of the tests with Ottla's Streams or with Kafka's, and with a heap for many applications. */

@@ -103,6 +103,11 @@ final class Application {
         if (library == Library.KAFKA && slides && !own.get(CACHE).equals(0)) {
             own.put(CACHE, LARGE_CACHE_BYTES);
         }
+        // Half of the seeds, whatever their script and guarantee. Transactions in stores must not change a result.
+        if (library != Library.KAFKA && Integer.bitCount(seed) % 2 == 1) {
+            own.put("enable.transactional.statestores", true);
+            own.put("statestore.uncommitted.max.bytes", seed % 3 == 0 ? 5_000 : 1 << 20);
+        }
         return own;
     }
 

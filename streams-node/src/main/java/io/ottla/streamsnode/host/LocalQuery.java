@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.streams.runtime.query.HostedInstance;
+import io.ottla.streams.store.CommittedReads;
 import io.ottla.streams.store.StoreReader;
 import io.ottla.streamsnode.wire.StoreQuery;
 import io.ottla.web.Json;
@@ -57,7 +58,7 @@ final class LocalQuery {
         try {
             StoreReader reader = new StoreReader(copy.store());
             if (query.limit() > 0) {
-                addRows(reader, copy.partition(), json.putArray("entries"));
+                addRows(reader, copy, json.putArray("entries"));
             }
             return copy.store().isOpen() ? Optional.of(json) : Optional.empty();
         } catch (InvalidStateStoreException closed) {
@@ -66,13 +67,16 @@ final class LocalQuery {
     }
 
     /** Reads one row more than the limit, which tells the node that the result is truncated. */
-    private void addRows(StoreReader reader, int partition, ArrayNode entries) {
+    private void addRows(StoreReader reader, HostedInstance.Copy copy, ArrayNode entries) {
+        int partition = copy.partition();
         RowCodec codec = new RowCodec(reader.serdes(), query.base64(), threadSafeSerdes);
-        try (var rows = reader.read(
-                query.from().map(codec::key).orElse(null),
-                query.to().map(codec::key).orElse(null),
-                query.sinceMs(),
-                query.untilMs())) {
+        try (var rows = CommittedReads.at(
+                copy.isolation(),
+                () -> reader.read(
+                        query.from().map(codec::key).orElse(null),
+                        query.to().map(codec::key).orElse(null),
+                        query.sinceMs(),
+                        query.untilMs()))) {
             while (entries.size() <= query.limit() && rows.hasNext()) {
                 StoreReader.Row row = rows.next().value;
                 count(row.key());

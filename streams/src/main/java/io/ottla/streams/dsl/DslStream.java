@@ -37,6 +37,7 @@ import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.StreamJoined;
 import org.apache.kafka.streams.kstream.ValueJoinerWithKey;
+import org.apache.kafka.streams.kstream.ValueJoinerWithStreamAndMappedKey;
 import org.apache.kafka.streams.kstream.ValueMapperWithKey;
 import org.apache.kafka.streams.processor.TopicNameExtractor;
 import org.apache.kafka.streams.processor.api.FixedKeyProcessorSupplier;
@@ -337,7 +338,7 @@ final class DslStream<K, V> implements KStream<K, V> {
     public <G, O, R> KStream<K, R> join(
             GlobalKTable<G, O> table,
             KeyValueMapper<? super K, ? super V, ? extends G> selector,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super G, ? super V, ? super O, ? extends R> joiner,
             Named named) {
         return StreamJoins.global(this, table, selector, joiner, named, false);
     }
@@ -364,7 +365,7 @@ final class DslStream<K, V> implements KStream<K, V> {
     public <G, O, R> KStream<K, R> leftJoin(
             GlobalKTable<G, O> table,
             KeyValueMapper<? super K, ? super V, ? extends G> selector,
-            ValueJoinerWithKey<? super K, ? super V, ? super O, ? extends R> joiner,
+            ValueJoinerWithStreamAndMappedKey<? super K, ? super G, ? super V, ? super O, ? extends R> joiner,
             Named named) {
         return StreamJoins.global(this, table, selector, joiner, named, true);
     }

@@ -9,6 +9,8 @@ import io.ottla.streams.topology.SinkSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
@@ -159,18 +161,25 @@ final class ForeignJoin {
         return arrived;
     }
 
-    /** A row lives in one partition, so a partitioner that names several or none is wrong. */
     private static <K> @Nullable StreamPartitioner<K, Object> keyOnly(@Nullable StreamPartitioner<K, Void> given) {
-        if (given == null) {
-            return null;
+        return given == null ? null : new KeyOnly<>(given);
+    }
+
+    /** A row lives in one partition, so a partitioner that names several or none is wrong. */
+    private record KeyOnly<K>(StreamPartitioner<K, Void> given) implements StreamPartitioner<K, Object> {
+        @Override
+        public Optional<Set<Integer>> partitions(String topic, K key, Object value, int count) {
+            return partitions(topic, key, value, new RecordHeaders(), count);
         }
-        return (topic, key, value, count) -> {
-            Optional<Set<Integer>> chosen = given.partitions(topic, key, null, count);
+
+        @Override
+        public Optional<Set<Integer>> partitions(String topic, K key, Object value, Headers headers, int count) {
+            Optional<Set<Integer>> chosen = given.partitions(topic, key, null, headers, count);
             if (chosen.isPresent() && chosen.get().size() != 1) {
                 throw new IllegalArgumentException(
                         "The partitioner of a foreign-key join must choose one partition, but chose " + chosen.get());
             }
             return chosen;
-        };
+        }
     }
 }

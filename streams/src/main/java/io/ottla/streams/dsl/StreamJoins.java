@@ -10,6 +10,7 @@ import org.apache.kafka.streams.DslStoreFormat;
 import org.apache.kafka.streams.kstream.GlobalKTable;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Named;
+import org.apache.kafka.streams.kstream.ValueJoinerWithKey;
 import org.apache.kafka.streams.state.DslKeyValueParams;
 import org.apache.kafka.streams.state.DslStoreSuppliers;
 import org.apache.kafka.streams.state.StoreBuilder;
@@ -48,7 +49,9 @@ final class StreamJoins {
         Dsl dsl = stream.dsl;
         Step input = stream.keyedForJoin(options.name(), options.keys(), options.leftValueSerde());
         String name = dsl.name(options.name(), "", left ? "KSTREAM-LEFTJOIN" : "KSTREAM-JOIN");
-        LookupJoin join = new LookupJoin(table.lookup(), (key, value) -> key, Dsl.erased(joiner), left);
+        ValueJoinerWithKey<Object, Object, Object, Object> withKey = Dsl.erased(joiner);
+        LookupJoin join = new LookupJoin(
+                table.lookup(), (key, value) -> key, (key, same, value, row) -> withKey.apply(key, value, row), left);
         Serde<?> keys = Dsl.serde(options.keys(), stream.keys);
         Step step;
         if (options.grace() == null) {

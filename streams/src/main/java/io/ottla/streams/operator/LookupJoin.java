@@ -3,7 +3,7 @@ package io.ottla.streams.operator;
 import java.util.function.Consumer;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.streams.kstream.KeyValueMapper;
-import org.apache.kafka.streams.kstream.ValueJoinerWithKey;
+import org.apache.kafka.streams.kstream.ValueJoinerWithStreamAndMappedKey;
 import org.apache.kafka.streams.processor.api.Record;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record LookupJoin(
         Lookup table,
         KeyValueMapper<Object, Object, Object> selector,
-        ValueJoinerWithKey<Object, Object, Object, Object> joiner,
+        ValueJoinerWithStreamAndMappedKey<Object, Object, Object, Object, Object> joiner,
         boolean left)
         implements Operator {
     @Override
@@ -32,7 +32,7 @@ public record LookupJoin(
             }
             Object other = key == null ? null : TableReader.value(rows.get(key, record.timestamp()));
             if (left || other != null) {
-                context.emit(record, joiner.apply(record.key(), record.value(), other));
+                context.emit(record, joiner.apply(record.key(), key, record.value(), other));
             }
         };
     }

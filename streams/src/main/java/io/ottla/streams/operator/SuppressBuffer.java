@@ -1,7 +1,6 @@
 package io.ottla.streams.operator;
 
-import io.ottla.streams.store.CachedStore;
-import io.ottla.streams.store.FlushListener;
+import io.ottla.streams.store.BuiltInStore;
 import io.ottla.streams.task.TaskContext;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +16,7 @@ import org.apache.kafka.streams.processor.StateStoreContext;
 import org.jspecify.annotations.Nullable;
 
 /** The suppressed updates, in memory. Changes reach the changelog at each commit, as {@link BufferedUpdate} under the table's key. */
-final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
+final class SuppressBuffer implements BuiltInStore {
     final Map<Bytes, BufferedUpdate> held = new HashMap<>();
     final TreeSet<Bytes> byTime = new TreeSet<>(Comparator.comparingLong(
                     (Bytes key) -> Objects.requireNonNull(held.get(key)).time())
@@ -55,11 +54,6 @@ final class SuppressBuffer implements StateStore, CachedStore<Object, Object> {
         task.opened(this);
         context.register(
                 root, (key, value) -> apply(Bytes.wrap(key), value == null ? null : BufferedUpdate.decode(value)));
-    }
-
-    @Override
-    public boolean setFlushListener(FlushListener<Object, Object> listener, boolean sendOldValues) {
-        return false;
     }
 
     @Override

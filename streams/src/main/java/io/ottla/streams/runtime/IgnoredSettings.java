@@ -15,6 +15,7 @@ public final class IgnoredSettings {
             "allow.os.group.write.access",
             "built.in.metrics.version",
             "log.summary.interval.ms",
+            "topology.description.push.enabled",
             "group.id",
             "transactional.id",
             "partition.assignment.strategy",

@@ -4,6 +4,7 @@ import io.ottla.streams.topology.TopologyPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.state.HostInfo;
@@ -12,6 +13,7 @@ import org.apache.kafka.streams.state.HostInfo;
  * The settings that the runtime reads, parsed once. Times are in milliseconds.
  *
  * @param endpoint the value of {@code application.server}
+ * @param uncommittedBytes the heap that the transactions of all stores may take before they are committed
  * @param spreadTags the client tags over whose values standbys are spread
  * @param needsInputBytes whether a dead letter or a handler may need an input's bytes after its update has left a cache
  */
@@ -22,6 +24,8 @@ public record Settings(
         Path stateDir,
         int threads,
         long cacheBytes,
+        long uncommittedBytes,
+        IsolationLevel queryIsolation,
         long pollMs,
         long commitIntervalMs,
         long purgeIntervalMs,
@@ -58,6 +62,8 @@ public record Settings(
         String applicationId = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
         String endpoint = config.getString(StreamsConfig.APPLICATION_SERVER_CONFIG);
         HostInfo.buildFromEndpoint(endpoint);
+        boolean transactional = config.getBoolean(StreamsConfig.TRANSACTIONAL_STATE_STORES_CONFIG);
+        long uncommittedBytes = config.getLong(StreamsConfig.STATESTORE_UNCOMMITTED_MAX_BYTES_CONFIG);
         return new Settings(
                 applicationId,
                 endpoint,
@@ -65,6 +71,8 @@ public record Settings(
                 Path.of(config.getString(StreamsConfig.STATE_DIR_CONFIG), applicationId),
                 config.getInt(StreamsConfig.NUM_STREAM_THREADS_CONFIG),
                 new TopologyConfig(config).cacheSize,
+                transactional && uncommittedBytes > 0 ? uncommittedBytes : Long.MAX_VALUE,
+                config.defaultInteractiveQueryIsolationLevel(),
                 config.getLong(StreamsConfig.POLL_MS_CONFIG),
                 config.getLong(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG),
                 config.getLong(StreamsConfig.REPARTITION_PURGE_INTERVAL_MS_CONFIG),

@@ -2,12 +2,14 @@ package io.ottla.streams.store;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
 import org.apache.kafka.streams.state.TimestampedBytesStore;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,11 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
     }
 
     @Override
+    public ReadOnlyKeyValueStore<Bytes, byte[]> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlyKeyValueStore.class, this, level);
+    }
+
+    @Override
     StoreLayout.Kind kind() {
         return StoreLayout.Kind.KEY_VALUE;
     }
@@ -37,7 +44,7 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
     @Override
     public void put(Bytes key, byte @Nullable [] value) {
         data.put(key.get(), value);
-        if (data instanceof MemoryBytes memory) {
+        if (base instanceof MemoryBytes memory) {
             for (Bytes evicted = memory.evict(); evicted != null; evicted = memory.evict()) {
                 evictions.accept(evicted);
             }
@@ -67,7 +74,7 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
 
     @Override
     public byte @Nullable [] get(Bytes key) {
-        return data.get(key.get());
+        return readable().get(key.get());
     }
 
     @Override
@@ -104,12 +111,12 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
     }
 
     KeyValueIterator<Bytes, byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
-        return Cursor.map(data.scan(from, until, reverse), (key, value) -> KeyValue.pair(Bytes.wrap(key), value));
+        return Cursor.map(readable().scan(from, until, reverse), (key, value) -> KeyValue.pair(Bytes.wrap(key), value));
     }
 
     @Override
     public long approximateNumEntries() {
-        return data.size();
+        return readable().size();
     }
 
     static final class Timestamped extends ByteKeyValueStore implements TimestampedBytesStore {

@@ -1,11 +1,13 @@
 package io.ottla.streams.store;
 
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
+import org.apache.kafka.streams.state.ReadOnlySessionStore;
 import org.apache.kafka.streams.state.SessionStore;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,11 @@ class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byt
 
     ByteSessionStore(String name, boolean persistent, long retentionMs) {
         super(name, persistent, retentionMs, true);
+    }
+
+    @Override
+    public ReadOnlySessionStore<Bytes, byte[]> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlySessionStore.class, this, level);
     }
 
     @Override

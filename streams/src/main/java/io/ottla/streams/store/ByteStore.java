@@ -9,11 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The life cycle that all built-in byte stores share. */
 abstract class ByteStore implements StateStore {
+    /** The top layer, which all writes pass. */
     final SortedBytes data;
 
-    /** What {@link #data} rests on. It has no writes that are held back. */
+    /** The lowest layer: RocksDB or the heap. It has no write that waits. */
     final SortedBytes base;
 
+    private final StagedBytes transaction;
+
+    /** For the cache above. Only files need it. */
+    private final @Nullable StagedBytes spilled;
+
+    private volatile boolean transactional;
     private final String name;
     private volatile boolean open;
 
@@ -29,7 +36,9 @@ abstract class ByteStore implements StateStore {
     ByteStore(String name, SortedBytes data) {
         this.name = name;
         this.base = data;
-        this.data = data instanceof RocksBytes ? new StagedBytes(data) : data;
+        this.transaction = new StagedBytes(data);
+        this.spilled = data.persistent() ? new StagedBytes(transaction) : null;
+        this.data = spilled == null ? transaction : spilled;
     }
 
     abstract StoreLayout.Kind kind();
@@ -51,7 +60,55 @@ abstract class ByteStore implements StateStore {
 
     /** Runs writes that need not be readable before the last is done. */
     void batch(Runnable writes) {
-        data.batch(writes);
+        exclusively(() -> data.batch(writes));
+    }
+
+    /** Runs a batch of writes. A store whose readers write too keeps them out meanwhile. */
+    void exclusively(Runnable batch) {
+        batch.run();
+    }
+
+    /** The layer that the calling thread's isolation level reads. */
+    SortedBytes readable() {
+        return CommittedReads.active() ? base : data;
+    }
+
+    /** Runs writes that must be readable but must not survive a crash. */
+    void stage(Runnable writes) {
+        if (spilled == null) {
+            writes.run();
+        } else {
+            spilled.stage(writes);
+        }
+    }
+
+    void persistStaged() {
+        if (spilled != null) {
+            spilled.persist();
+        }
+    }
+
+    /** In a store that evicts, a waiting write could not push another entry out. */
+    boolean canBeTransactional() {
+        return !(base instanceof MemoryBytes memory && memory.evicts());
+    }
+
+    void setTransactional(boolean value) {
+        transactional = value;
+        transaction.hold(value);
+    }
+
+    boolean isTransactional() {
+        return transactional;
+    }
+
+    void commitTransaction() {
+        exclusively(transaction::persist);
+    }
+
+    @Override
+    public long approximateNumUncommittedBytes() {
+        return transaction.stagedBytes();
     }
 
     /** Reads what {@link #save} wrote. */
@@ -100,7 +157,7 @@ abstract class ByteStore implements StateStore {
 
     @Override
     public boolean persistent() {
-        return data instanceof StagedBytes;
+        return base.persistent();
     }
 
     @Override
@@ -116,13 +173,19 @@ abstract class ByteStore implements StateStore {
     @SuppressWarnings("deprecation") // Applications still call it.
     @Override
     public void flush() {
+        boolean committed = transaction.stagedBytes() == 0;
         save();
+        if (committed) {
+            // Only the counters wait, and a checkpoint needs them.
+            commitTransaction();
+        }
         data.flush();
     }
 
     @Override
     public void close() {
         open = false;
+        transactional = false;
         data.close();
     }
 }

@@ -10,6 +10,7 @@ import static io.ottla.streams.store.VersionFormat.timestamped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -45,6 +46,11 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     }
 
     @Override
+    public VersionedBytesStore readOnly(IsolationLevel level) {
+        return CommittedReads.view(VersionedBytesStore.class, this, level);
+    }
+
+    @Override
     StoreLayout.Kind kind() {
         return StoreLayout.Kind.VERSIONED;
     }
@@ -59,7 +65,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     }
 
     private KeyValueIterator<byte[], byte[]> notAfter(Bytes key, long timestamp) {
-        return data.scan(slot(key, timestamp), OrderedKeys.afterPrefix(VersionFormat.prefix(key)), false);
+        return readable().scan(slot(key, timestamp), OrderedKeys.afterPrefix(VersionFormat.prefix(key)), false);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.ottla.streams.store;
 
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
 import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.KeyValueIterator;
+import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 import org.apache.kafka.streams.state.TimestampedBytesStore;
 import org.apache.kafka.streams.state.WindowStore;
 import org.apache.kafka.streams.state.WindowStoreIterator;
@@ -24,6 +26,11 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
         super(shape.name(), shape.persistent(), shape.retentionMs(), false);
         this.shape = shape;
         this.unrecorded = unrecorded;
+    }
+
+    @Override
+    public ReadOnlyWindowStore<Bytes, byte[]> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlyWindowStore.class, this, level);
     }
 
     @Override

@@ -36,7 +36,7 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
         super(inner, options);
     }
 
-    abstract byte @Nullable [] getFromInner(R address);
+    abstract byte @Nullable [] getFrom(S store, R address);
 
     abstract void putInto(S store, R address, byte @Nullable [] value);
 
@@ -70,7 +70,11 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     @Override
     public byte @Nullable [] read(R address) {
-        return fromInner(overlay == null ? getFromInner(address) : overlay.get(address, () -> getFromInner(address)));
+        if (CommittedReads.active()) {
+            return fromInner(getFrom(committedBytes(), address));
+        }
+        return fromInner(
+                overlay == null ? getFrom(inner, address) : overlay.get(address, () -> getFrom(inner, address)));
     }
 
     @Override
@@ -119,7 +123,7 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     }
 
     byte @Nullable [] lookUpBytes(R address) {
-        return cache == null ? read(address) : cache.get(address);
+        return cache == null || CommittedReads.active() ? read(address) : cache.get(address);
     }
 
     /** Writes a value, or deletes for null. The key was serialized with the headers from {@link #headersFor}. */
@@ -164,18 +168,26 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     /** Runs a range read that also sees the cached updates. Values come as the byte store holds them. */
     <A> KeyValueIterator<A, byte[]> scan(Function<S, KeyValueIterator<A, byte[]>> read, Comparator<A> order) {
         spill();
+        if (CommittedReads.active()) {
+            return read.apply(committedBytes());
+        }
         return overlay == null ? read.apply(inner) : overlay.scan(read, order);
+    }
+
+    /** A built-in byte store knows the calling thread's level by itself. */
+    private S committedBytes() {
+        return inner instanceof ByteStore ? inner : CommittedReads.viewOfBytes(inner);
     }
 
     /** Makes the cached updates visible below the cache. Returns how many values the byte store does not count. */
     long spillAndCount() {
         spill();
-        return overlay == null ? 0 : overlay.stagedValues();
+        return overlay == null || CommittedReads.active() ? 0 : overlay.stagedValues();
     }
 
     private void spill() {
         serdes();
-        if (cache != null) {
+        if (cache != null && !CommittedReads.active()) {
             cache.spill();
         }
     }
@@ -197,8 +209,8 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     public void stage(Runnable writes) {
         if (overlay != null) {
             overlay.stage(writes);
-        } else if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
-            data.stage(writes);
+        } else if (inner instanceof ByteStore builtIn) {
+            builtIn.stage(writes);
         } else {
             writes.run();
         }
@@ -208,8 +220,8 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     public void persistStaged() {
         if (overlay != null) {
             overlay.persist();
-        } else if (inner instanceof ByteStore builtIn && builtIn.data instanceof StagedBytes data) {
-            data.persist();
+        } else if (inner instanceof ByteStore builtIn) {
+            builtIn.persistStaged();
         }
     }
 

@@ -2,6 +2,7 @@ package io.ottla.streams.store;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
@@ -11,8 +12,14 @@ import org.jspecify.annotations.Nullable;
 public final class KeyValueView<K, V> extends PartitionsView<ReadOnlyKeyValueStore<K, V>, V>
         implements ReadOnlyKeyValueStore<K, V> {
     /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
-    public KeyValueView(Supplier<List<ReadOnlyKeyValueStore<K, V>>> partitions, ValueFormat shown) {
-        super(partitions, shown);
+    public KeyValueView(
+            Supplier<List<ReadOnlyKeyValueStore<K, V>>> partitions, ValueFormat shown, IsolationLevel level) {
+        super(partitions, shown, store -> store.readOnly(level));
+    }
+
+    @Override
+    public ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel level) {
+        return new KeyValueView<>(partitions, shown, level);
     }
 
     @Override

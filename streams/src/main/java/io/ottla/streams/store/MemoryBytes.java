@@ -75,6 +75,10 @@ final class MemoryBytes implements SortedBytes {
         }
     }
 
+    boolean evicts() {
+        return maxEntries != UNLIMITED;
+    }
+
     /** Removes the entry that exceeds the limit, if any, and returns its key. */
     synchronized @Nullable Bytes evict() {
         if (maxEntries == UNLIMITED || byUse.size() <= maxEntries) {
@@ -109,6 +113,11 @@ final class MemoryBytes implements SortedBytes {
     @Override
     public void deleteRange(byte[] from, byte[] until) {
         entries.subMap(from, until).clear();
+    }
+
+    @Override
+    public boolean persistent() {
+        return false;
     }
 
     @Override

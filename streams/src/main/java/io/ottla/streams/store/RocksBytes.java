@@ -297,6 +297,11 @@ final class RocksBytes implements SortedBytes {
     }
 
     @Override
+    public boolean persistent() {
+        return true;
+    }
+
+    @Override
     public long size() {
         return call(open -> open.db().getLongProperty("rocksdb.estimate-num-keys"));
     }

@@ -102,8 +102,8 @@ abstract class SegmentedStore extends ByteStore {
     }
 
     @Override
-    void batch(Runnable writes) {
-        index.batch(writes);
+    void exclusively(Runnable batch) {
+        index.exclusively(batch);
     }
 
     /** Whether the search for final results is reading. */
@@ -177,7 +177,7 @@ abstract class SegmentedStore extends ByteStore {
         // A new window is often in a segment that only the cache has seen.
         return time < oldestLiveTime() || !segments.contains(segment)
                 ? null
-                : data.get(OrderedKeys.encode(segment, key, time, second));
+                : readable().get(OrderedKeys.encode(segment, key, time, second));
     }
 
     /** The entries by segment, and within a segment by key. */
@@ -187,9 +187,10 @@ abstract class SegmentedStore extends ByteStore {
         if (keyFrom != null && keyTo != null && keyFrom.compareTo(keyTo) > 0) {
             return Cursor.empty();
         }
+        SortedBytes source = readable();
         KeyValueIterator<byte[], byte[]> entries = Cursor.concat(
                 segmentsOf(from, to, reverse),
-                segment -> data.scan(
+                segment -> source.scan(
                         keyFrom == null ? OrderedKeys.bytesOf(segment) : OrderedKeys.encode(segment, keyFrom, from),
                         OrderedKeys.afterPrefix(
                                 keyTo == null ? OrderedKeys.bytesOf(segment) : OrderedKeys.encode(segment, keyTo, to)),
@@ -212,11 +213,12 @@ abstract class SegmentedStore extends ByteStore {
             long first = segment * segmentMs;
             return index.keys(segment, Math.max(from, first), first + Math.min(to - first, segmentMs - 1), reverse);
         });
+        SortedBytes source = readable();
         return Cursor.map(keys, (key, unused) -> {
             Slot slot = slotOf(key);
             boolean wanted = (keyFrom == null || slot.key().compareTo(keyFrom) >= 0)
                     && (keyTo == null || slot.key().compareTo(keyTo) <= 0);
-            byte[] value = wanted ? data.get(key) : null;
+            byte[] value = wanted ? source.get(key) : null;
             return value == null ? null : KeyValue.pair(slot, value);
         });
     }

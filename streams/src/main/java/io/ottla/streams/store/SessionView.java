@@ -2,6 +2,7 @@ package io.ottla.streams.store;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.ReadOnlySessionStore;
@@ -11,8 +12,13 @@ import org.jspecify.annotations.Nullable;
 public final class SessionView<K, V> extends PartitionsView<ReadOnlySessionStore<K, V>, V>
         implements ReadOnlySessionStore<K, V> {
     /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
-    public SessionView(Supplier<List<ReadOnlySessionStore<K, V>>> partitions, ValueFormat shown) {
-        super(partitions, shown);
+    public SessionView(Supplier<List<ReadOnlySessionStore<K, V>>> partitions, ValueFormat shown, IsolationLevel level) {
+        super(partitions, shown, store -> store.readOnly(level));
+    }
+
+    @Override
+    public ReadOnlySessionStore<K, V> readOnly(IsolationLevel level) {
+        return new SessionView<>(partitions, shown, level);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.ottla.streams.store;
 
 import io.ottla.streams.metrics.MetricGroup;
+import java.util.function.Consumer;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,12 @@ interface SortedBytes {
         writes.run();
     }
 
+    /** Visits the keys whose writes have not reached the lowest layer. */
+    default void forEachWaitingKey(byte[] from, byte @Nullable [] until, Consumer<byte[]> action) {}
+
     long size();
+
+    boolean persistent();
 
     default void flush() {}
 

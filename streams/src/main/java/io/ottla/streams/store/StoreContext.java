@@ -3,7 +3,6 @@ package io.ottla.streams.store;
 import io.ottla.streams.metrics.TaskMetrics;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.processor.RecordContext;
-import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ public interface StoreContext extends StateStoreContext {
     CacheBudget cacheBudget();
 
     /** Announces a built-in store, which a store of the application may wrap. Its cache is flushed before each commit. */
-    void opened(StateStore builtIn);
+    void opened(BuiltInStore builtIn);
 
     /** The metrics of the task. */
     TaskMetrics meters();

@@ -18,6 +18,7 @@ final class StorePosition {
     /** Includes only the updates that have left the cache. A store without a cache does not keep it. */
     final Position published = Position.emptyPosition();
 
+    private volatile Position committed = Position.emptyPosition();
     private Position saved = Position.emptyPosition();
     private @Nullable Path file;
 
@@ -25,6 +26,16 @@ final class StorePosition {
         if (record != null && record.topic() != null && record.offset() >= 0) {
             position.withComponent(record.topic(), record.partition(), record.offset());
         }
+    }
+
+    /** Notes that all updates so far are committed. */
+    void commit() {
+        committed = reached.copy();
+    }
+
+    /** As of the last commit of a transactional store. */
+    Position committed() {
+        return committed;
     }
 
     /** Adds offsets whose updates are in the byte store. */
@@ -47,12 +58,12 @@ final class StorePosition {
     }
 
     /** Call after the data is on disk. The file is not synced: an older position only makes bounded queries wait. */
-    void save() {
-        if (file == null || reached.equals(saved)) {
+    void save(Position stored) {
+        if (file == null || stored.equals(saved)) {
             return;
         }
         try {
-            Position now = reached.copy();
+            Position now = stored.copy();
             Path next = Files.write(file.resolveSibling(FILE + ".tmp"), PositionFormat.encode(now));
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
             saved = now;

@@ -55,9 +55,9 @@ final class TimeIndex {
         }
     }
 
-    /** Runs writes that are readable only when the last is done. No segment is indexed meanwhile. */
-    synchronized void batch(Runnable writes) {
-        entries.batch(writes);
+    /** Runs writes that reach the files as one batch. No segment is indexed meanwhile. */
+    synchronized void exclusively(Runnable batch) {
+        batch.run();
     }
 
     /** Forgets the segments before this one, which begins at this time. */
@@ -81,7 +81,11 @@ final class TimeIndex {
             return;
         }
         byte[] prefix = OrderedKeys.bytesOf(segment);
-        try (var all = entries.scan(prefix, OrderedKeys.afterPrefix(prefix), false)) {
+        byte[] until = OrderedKeys.afterPrefix(prefix);
+        // Entries only move down, so none is missed in this order. Queries still see those that a transaction has
+        // deleted.
+        entries.forEachWaitingKey(prefix, until, this::add);
+        try (var all = files.scan(prefix, until, false)) {
             all.forEachRemaining(entry -> add(entry.key));
         }
         segments.add(segment);

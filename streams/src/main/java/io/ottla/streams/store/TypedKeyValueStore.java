@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
@@ -16,9 +17,12 @@ import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.RangeQuery;
 import org.apache.kafka.streams.query.ResultOrder;
 import org.apache.kafka.streams.query.TimestampedKeyQuery;
+import org.apache.kafka.streams.query.TimestampedKeyWithHeadersQuery;
 import org.apache.kafka.streams.query.TimestampedRangeQuery;
+import org.apache.kafka.streams.query.TimestampedRangeWithHeadersQuery;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.ReadOnlyKeyValueStore;
 import org.apache.kafka.streams.state.TimestampedKeyValueStore;
 import org.apache.kafka.streams.state.TimestampedKeyValueStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
@@ -50,8 +54,8 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     }
 
     @Override
-    byte @Nullable [] getFromInner(Bytes key) {
-        return inner.get(key);
+    byte @Nullable [] getFrom(KeyValueStore<Bytes, byte[]> store, Bytes key) {
+        return store.get(key);
     }
 
     @Override
@@ -159,6 +163,11 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     }
 
     @Override
+    public ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlyKeyValueStore.class, this, level);
+    }
+
+    @Override
     List<String> timedOperations() {
         return List.of("get", "put-if-absent", "put-all", "delete", "range", "all", "prefix-scan");
     }
@@ -178,6 +187,12 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         if (format.hasTimestamp && query instanceof TimestampedRangeQuery<?, ?> range) {
             return found(range.lowerBound(), range.upperBound(), range.resultOrder(), ValueFormat.TIMESTAMPED);
         }
+        if (format.hasHeaders && query instanceof TimestampedKeyWithHeadersQuery<?, ?> one) {
+            return QueryRecords.one(one.key(), find(one.key(), one.isSkipCache()), format);
+        }
+        if (format.hasHeaders && query instanceof TimestampedRangeWithHeadersQuery<?, ?> range) {
+            return QueryRecords.all(within(range.lowerBound(), range.upperBound(), range.resultOrder()), format);
+        }
         return null;
     }
 
@@ -186,9 +201,11 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     }
 
     private QueryResult<?> found(Optional<?> lower, Optional<?> upper, ResultOrder order, ValueFormat shown) {
-        Bytes from = rawBound(lower.orElse(null));
-        Bytes to = rawBound(upper.orElse(null));
-        return QueryResult.forResult(shownAs(shown, between(from, to, order == ResultOrder.DESCENDING)));
+        return QueryResult.forResult(shownAs(shown, within(lower, upper, order)));
+    }
+
+    private KeyValueIterator<K, V> within(Optional<?> lower, Optional<?> upper, ResultOrder order) {
+        return between(rawBound(lower.orElse(null)), rawBound(upper.orElse(null)), order == ResultOrder.DESCENDING);
     }
 
     static final class Timestamped<K, V> extends TypedKeyValueStore<K, ValueAndTimestamp<V>>

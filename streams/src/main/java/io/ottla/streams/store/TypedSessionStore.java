@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.kstream.Window;
@@ -10,9 +11,11 @@ import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.internals.SessionWindow;
 import org.apache.kafka.streams.query.Query;
 import org.apache.kafka.streams.query.QueryResult;
+import org.apache.kafka.streams.query.TimestampedWindowRangeWithHeadersQuery;
 import org.apache.kafka.streams.query.WindowRangeQuery;
 import org.apache.kafka.streams.state.AggregationWithHeaders;
 import org.apache.kafka.streams.state.KeyValueIterator;
+import org.apache.kafka.streams.state.ReadOnlySessionStore;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.SessionStoreWithHeaders;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +33,8 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
     }
 
     @Override
-    byte @Nullable [] getFromInner(Windowed<Bytes> session) {
-        return inner.fetchSession(
+    byte @Nullable [] getFrom(SessionStore<Bytes, byte[]> store, Windowed<Bytes> session) {
+        return store.fetchSession(
                 session.key(), session.window().start(), session.window().end());
     }
 
@@ -142,6 +145,11 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
     }
 
     @Override
+    public ReadOnlySessionStore<K, V> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlySessionStore.class, this, level);
+    }
+
+    @Override
     List<String> timedOperations() {
         return List.of("fetch", "remove");
     }
@@ -153,6 +161,12 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
             Bytes key = rawKey(range.getKey().get());
             return QueryResult.forResult(
                     shownAs(ValueFormat.PLAIN, typed("fetch", FORWARD, store -> store.fetch(key))));
+        }
+        if (format.hasHeaders
+                && query instanceof TimestampedWindowRangeWithHeadersQuery<?, ?> range
+                && range.key().isPresent()) {
+            Bytes key = rawKey(range.key().get());
+            return QueryRecords.all(typed("fetch", FORWARD, store -> store.fetch(key)), format);
         }
         return null;
     }

@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.header.Header;
@@ -25,6 +26,7 @@ import org.apache.kafka.streams.query.Query;
 import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.TimestampedKeyQuery;
+import org.apache.kafka.streams.query.TimestampedKeyWithHeadersQuery;
 import org.apache.kafka.streams.state.StateSerdes;
 import org.apache.kafka.streams.state.VersionedBytesStore;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Adds serdes, a changelog, metrics and a position to a byte store, built in or the user's own. */
-abstract class TypedStore<S extends StateStore, K> implements StateStore {
+abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     private static final Logger LOG = LoggerFactory.getLogger(TypedStore.class);
     private static final Header[] NO_HEADERS = {};
 
@@ -228,11 +230,16 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
     @Override
     public <T> QueryResult<T> query(Query<T> query, PositionBound bound, QueryConfig config) {
         boolean skipsCache = (query instanceof KeyQuery<?, ?> plain && plain.isSkipCache())
-                || (query instanceof TimestampedKeyQuery<?, ?> stamped && stamped.isSkipCache());
-        Position reached =
-                (skipsCache ? positionBelowCache() : position.reached).copy().merge(customPosition());
+                || (query instanceof TimestampedKeyQuery<?, ?> stamped && stamped.isSkipCache())
+                || (query instanceof TimestampedKeyWithHeadersQuery<?, ?> whole && whole.isSkipCache());
+        boolean committed = config.getIsolationLevel() == IsolationLevel.READ_COMMITTED;
+        Position seen = committed && isTransactional()
+                ? position.committed()
+                : committed || skipsCache ? positionBelowCache() : position.reached;
+        Position reached = seen.copy().merge(customPosition());
         QueryResult<T> result = satisfies(reached, bound.position())
-                ? (QueryResult<T>) answer(query)
+                ? (QueryResult<T>)
+                        CommittedReads.<@Nullable QueryResult<?>>at(config.getIsolationLevel(), () -> answer(query))
                 : QueryResult.notUpToBound(reached, bound, partition);
         if (result == null) {
             result = inner.query(query, bound, config);
@@ -274,8 +281,46 @@ abstract class TypedStore<S extends StateStore, K> implements StateStore {
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
         long start = meters.start();
         inner.commit(changelogOffsets);
-        position.save();
+        position.save(isTransactional() ? position.committed() : position.reached);
         meters.committed(start);
+    }
+
+    @Override
+    public void beginTransactions() {
+        if (inner instanceof ByteStore builtIn && builtIn.canBeTransactional()) {
+            position.commit();
+            builtIn.setTransactional(true);
+        }
+    }
+
+    @Override
+    public boolean canBeTransactional() {
+        return inner instanceof ByteStore builtIn && builtIn.canBeTransactional();
+    }
+
+    private boolean isTransactional() {
+        return inner instanceof ByteStore builtIn && builtIn.isTransactional();
+    }
+
+    @Override
+    public void commitTransaction() {
+        if (inner instanceof ByteStore builtIn && builtIn.isTransactional()) {
+            builtIn.commitTransaction();
+            position.commit();
+        }
+    }
+
+    @Override
+    public void endTransactions() {
+        commitTransaction();
+        if (inner instanceof ByteStore builtIn) {
+            builtIn.setTransactional(false);
+        }
+    }
+
+    @Override
+    public long approximateNumUncommittedBytes() {
+        return inner.approximateNumUncommittedBytes();
     }
 
     @SuppressWarnings("deprecation") // Custom stores still use it.

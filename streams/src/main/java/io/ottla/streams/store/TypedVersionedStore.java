@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
@@ -57,7 +58,7 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
     @Override
     public @Nullable VersionedRecord<V> get(K key) {
         long began = meters.start();
-        byte[] found = inner.get(rawKey(key));
+        byte[] found = readable().get(rawKey(key));
         meters.stop("get", began);
         return version(found);
     }
@@ -65,9 +66,13 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
     @Override
     public @Nullable VersionedRecord<V> get(K key, long asOf) {
         long began = meters.start();
-        byte[] found = inner.get(rawKey(key), asOf);
+        byte[] found = readable().get(rawKey(key), asOf);
         meters.stop("get", began);
         return version(found);
+    }
+
+    private VersionedBytesStore readable() {
+        return CommittedReads.active() ? inner.readOnly(IsolationLevel.READ_COMMITTED) : inner;
     }
 
     private @Nullable VersionedRecord<V> version(byte @Nullable [] raw) {
@@ -77,6 +82,11 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
     @SuppressWarnings("unchecked") // The value serde gives a V.
     private V value(byte[] raw) {
         return (V) deserialize(ValueFormat.TIMESTAMPED.value(raw), headers());
+    }
+
+    @Override
+    public VersionedKeyValueStore<K, V> readOnly(IsolationLevel level) {
+        return CommittedReads.view(VersionedKeyValueStore.class, this, level);
     }
 
     @Override
@@ -121,8 +131,12 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
             case DESCENDING -> raw.withDescendingTimestamps();
             case ANY -> raw;
         };
-        QueryResult<VersionedRecordIterator<byte[]>> answer =
-                inner.query(raw, PositionBound.unbounded(), new QueryConfig(false));
+        QueryResult<VersionedRecordIterator<byte[]>> answer = inner.query(
+                raw,
+                PositionBound.unbounded(),
+                new QueryConfig(
+                        false,
+                        CommittedReads.active() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED));
         if (answer.isFailure()) {
             return answer;
         }
@@ -144,7 +158,7 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
             List<VersionedRecord<V>> found = builtIn.history(key, asOf, asOf, this::value);
             return found.isEmpty() ? null : found.get(0);
         }
-        return version(inner.get(key, asOf));
+        return version(readable().get(key, asOf));
     }
 
     private record Versions<V>(Iterator<VersionedRecord<V>> found) implements VersionedRecordIterator<V> {

@@ -2,15 +2,19 @@ package io.ottla.streams.store;
 
 import java.util.Comparator;
 import java.util.List;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.query.Query;
 import org.apache.kafka.streams.query.QueryResult;
+import org.apache.kafka.streams.query.TimestampedWindowKeyWithHeadersQuery;
+import org.apache.kafka.streams.query.TimestampedWindowRangeWithHeadersQuery;
 import org.apache.kafka.streams.query.WindowKeyQuery;
 import org.apache.kafka.streams.query.WindowRangeQuery;
 import org.apache.kafka.streams.state.KeyValueIterator;
+import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 import org.apache.kafka.streams.state.TimestampedWindowStore;
 import org.apache.kafka.streams.state.TimestampedWindowStoreWithHeaders;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
@@ -36,8 +40,8 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     }
 
     @Override
-    byte @Nullable [] getFromInner(Windowed<Bytes> address) {
-        return inner.fetch(address.key(), address.window().start());
+    byte @Nullable [] getFrom(WindowStore<Bytes, byte[]> store, Windowed<Bytes> address) {
+        return store.fetch(address.key(), address.window().start());
     }
 
     @Override
@@ -134,6 +138,11 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     }
 
     @Override
+    public ReadOnlyWindowStore<K, V> readOnly(IsolationLevel level) {
+        return CommittedReads.view(ReadOnlyWindowStore.class, this, level);
+    }
+
+    @Override
     List<String> timedOperations() {
         return List.of("fetch");
     }
@@ -154,6 +163,30 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
                     shown,
                     fetchAll(
                             range.getTimeFrom().orElseThrow(), range.getTimeTo().orElseThrow())));
+        }
+        if (format.hasHeaders && query instanceof TimestampedWindowKeyWithHeadersQuery<?, ?> one) {
+            Bytes key = rawKey(one.key());
+            var windows = ofKey(
+                    key,
+                    StoreTimes.millis(one.timeFrom().orElseThrow()),
+                    StoreTimes.millis(one.timeTo().orElseThrow()),
+                    false);
+            return QueryRecords.all(
+                    Cursor.map(
+                            windows,
+                            (start, value) -> KeyValue.pair(
+                                    new Windowed<>(
+                                            one.key(),
+                                            ByteWindowStore.windowed(key, start, shape.windowSize())
+                                                    .window()),
+                                    value)),
+                    format);
+        }
+        if (format.hasHeaders
+                && query instanceof TimestampedWindowRangeWithHeadersQuery<?, ?> range
+                && range.key().isEmpty()) {
+            return QueryRecords.all(
+                    fetchAll(range.timeFrom().orElseThrow(), range.timeTo().orElseThrow()), format);
         }
         return null;
     }

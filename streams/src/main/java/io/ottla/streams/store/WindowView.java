@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.ReadOnlyWindowStore;
@@ -13,8 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class WindowView<K, V> extends PartitionsView<ReadOnlyWindowStore<K, V>, V>
         implements ReadOnlyWindowStore<K, V> {
     /** Shows the values of the partitions in the given format, which must not be richer than theirs. */
-    public WindowView(Supplier<List<ReadOnlyWindowStore<K, V>>> partitions, ValueFormat shown) {
-        super(partitions, shown);
+    public WindowView(Supplier<List<ReadOnlyWindowStore<K, V>>> partitions, ValueFormat shown, IsolationLevel level) {
+        super(partitions, shown, store -> store.readOnly(level));
+    }
+
+    @Override
+    public ReadOnlyWindowStore<K, V> readOnly(IsolationLevel level) {
+        return new WindowView<>(partitions, shown, level);
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.processor.FailOnInvalidTimestamp;
 import org.apache.kafka.streams.processor.TimestampExtractor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.apache.kafka.streams.processor.internals.StreamTask;
 import org.jspecify.annotations.Nullable;
 
 /** The buffered records of one partition. Only the first is deserialized. The driver bounds the buffer. */
@@ -134,7 +135,7 @@ final class InputQueue {
         processed.record();
         task.meters.lateness.record((double) (task.streamTime - record.timestamp()));
         try {
-            source.forward(record);
+            StreamTask.process(raw, () -> source.forward(record));
         } finally {
             task.current = null;
         }

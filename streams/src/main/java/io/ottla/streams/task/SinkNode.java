@@ -57,7 +57,7 @@ final class SinkNode implements Receiver {
         Set<Integer> partitions = partitioner == null
                 ? null
                 : partitioner
-                        .partitions(topic, record.key(), record.value(), task.partitionCount(topic))
+                        .partitions(topic, record.key(), record.value(), record.headers(), task.partitionCount(topic))
                         .orElse(null);
         if (partitions == null) {
             send(topic, null, record);

@@ -1,7 +1,7 @@
 package io.ottla.streams.task;
 
 import io.ottla.streams.metrics.TaskMetrics;
-import io.ottla.streams.store.CachedStore;
+import io.ottla.streams.store.BuiltInStore;
 import io.ottla.streams.store.ExpiryHold;
 import io.ottla.streams.store.RecordRestoreCallback;
 import io.ottla.streams.topology.NodeSpec;
@@ -43,12 +43,13 @@ public final class Task {
     private final Map<String, NodeContext> nodes = new HashMap<>();
     private final List<Runnable> started = new ArrayList<>();
 
-    /** The stores that the application has written or wrapped. */
-    private final Map<String, StateStore> foreign = new LinkedHashMap<>();
+    private final StoreTransactions transactions;
 
     /** A task without stores or processors. */
     public Task(TaskId id, Subtopology topology, StreamsConfig config, TaskHost host) {
         context = new TaskContext(id, topology, config, host);
+        transactions = new StoreTransactions(
+                context, !topology.global() && config.getBoolean(StreamsConfig.TRANSACTIONAL_STATE_STORES_CONFIG));
     }
 
     /** Builds the stores and opens their files. */
@@ -58,13 +59,18 @@ public final class Task {
             context.stores.put(name, store);
             store.init(context, store);
         });
-        foreign.putAll(context.stores);
-        context.builtIn.forEach(own -> foreign.remove(own.name(), own));
+        context.foreign.putAll(context.stores);
+        context.builtIn.forEach(own -> context.foreign.remove(own.name(), own));
     }
 
     /** The metrics of the task. */
     public TaskMetrics meters() {
         return context.meters;
+    }
+
+    /** They begin when the task starts. */
+    public StoreTransactions transactions() {
+        return transactions;
     }
 
     /** The open stores by name. */
@@ -110,8 +116,9 @@ public final class Task {
         });
     }
 
-    /** Tells the processors that all they have done is committed. */
+    /** Tells the stores and the processors that all they have done is committed. */
     public void afterCommit() {
+        transactions.commit();
         context.afterCommit().forEach(Runnable::run);
     }
 
@@ -124,6 +131,7 @@ public final class Task {
     /** Creates, connects and initializes the processors. */
     public void start() {
         context.stores.values().forEach(store -> ExpiryHold.on(store).release());
+        transactions.begin();
         List<ProcessorNode> processors = new ArrayList<>();
         for (NodeSpec spec : context.topology.nodes()) {
             NodeContext node = new NodeContext(
@@ -281,11 +289,9 @@ public final class Task {
         boolean again;
         do {
             again = false;
-            for (StateStore store : context.builtIn) {
-                if (store instanceof CachedStore<?, ?> cached) {
-                    again |= cached.dirty();
-                    cached.flushCache();
-                }
+            for (BuiltInStore store : context.builtIn) {
+                again |= store.dirty();
+                store.flushCache();
             }
         } while (again);
         context.commitRequested = false;
@@ -293,7 +299,7 @@ public final class Task {
 
     /** Whether a cache holds an update that is not logged yet. */
     public boolean cachesDirty() {
-        return context.builtIn.stream().anyMatch(store -> store instanceof CachedStore<?, ?> cached && cached.dirty());
+        return context.builtIn.stream().anyMatch(BuiltInStore::dirty);
     }
 
     /** The offset behind the last processed or dropped record of each input that has one. */
@@ -312,8 +318,8 @@ public final class Task {
         return offsets;
     }
 
-    /** Flushes the stores, given the offset of the last record of each changelog. */
-    public void committed(Map<TopicPartition, Long> changelogOffsets) {
+    /** Flushes the stores, given the offset of the last record of each changelog. Call it right after a commit. */
+    public void flushStores(Map<TopicPartition, Long> changelogOffsets) {
         afterCommit();
         commit(context.stores, changelogOffsets);
         for (CommitCallback callback : context.commitCallbacks) {
@@ -327,12 +333,12 @@ public final class Task {
 
     /** Whether the application has written or wrapped a store. Such a store may hold writes back until it is flushed. */
     public boolean hasForeignStores() {
-        return !foreign.isEmpty();
+        return !context.foreign.isEmpty();
     }
 
     /** Flushes those stores alone. */
     public void flushForeignStores(Map<TopicPartition, Long> changelogOffsets) {
-        commit(foreign, changelogOffsets);
+        commit(context.foreign, changelogOffsets);
     }
 
     private void commit(Map<String, StateStore> stores, Map<TopicPartition, Long> changelogOffsets) {

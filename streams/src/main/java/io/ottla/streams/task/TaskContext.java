@@ -1,6 +1,7 @@
 package io.ottla.streams.task;
 
 import io.ottla.streams.metrics.TaskMetrics;
+import io.ottla.streams.store.BuiltInStore;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.store.StoreContext;
 import io.ottla.streams.store.WorkingThread;
@@ -27,10 +28,14 @@ import org.jspecify.annotations.Nullable;
 /** The state that the nodes and stores of one task share. */
 public class TaskContext extends BaseContext implements StoreContext {
     final Subtopology topology;
-    final Failures failures;
+    final RecordFailures failures;
     final TaskMetrics meters;
     final Map<String, StateStore> stores = new LinkedHashMap<>();
-    final List<StateStore> builtIn = new ArrayList<>();
+    final List<BuiltInStore> builtIn = new ArrayList<>();
+
+    /** The stores that the application has written or wrapped. */
+    final Map<String, StateStore> foreign = new LinkedHashMap<>();
+
     final Map<String, StateRestoreCallback> restorers = new HashMap<>();
     final List<CommitCallback> commitCallbacks = new ArrayList<>();
     final WorkingThread worker = new WorkingThread();
@@ -49,11 +54,11 @@ public class TaskContext extends BaseContext implements StoreContext {
     private final List<BooleanSupplier> beforeCommit = new ArrayList<>();
 
     /** Registers the metrics of the task; its stores and nodes come later. */
-    @SuppressWarnings("this-escape") // Failures reads only the topology, which is set.
+    @SuppressWarnings("this-escape") // RecordFailures reads only the topology, which is set.
     public TaskContext(TaskId id, Subtopology topology, StreamsConfig config, TaskHost host) {
         super(id, config, host);
         this.topology = topology;
-        failures = new Failures(this, config);
+        failures = new RecordFailures(this, config);
         meters = host.metrics().forTask(id);
     }
     /** Values that are committed with the offsets and survive a restart. */
@@ -195,7 +200,7 @@ public class TaskContext extends BaseContext implements StoreContext {
     }
 
     @Override
-    public void opened(StateStore store) {
+    public void opened(BuiltInStore store) {
         builtIn.add(store);
     }
 

@@ -9,10 +9,13 @@ public class CloseOptions {
     /** Remaining in the group keeps the tasks reserved until the session times out. */
     public enum GroupMembershipOperation {
         LEAVE_GROUP,
-        REMAIN_IN_GROUP
+        REMAIN_IN_GROUP,
+
+        /** Remains in a classic group, and leaves a streams group. */
+        DEFAULT
     }
 
-    protected GroupMembershipOperation operation = GroupMembershipOperation.REMAIN_IN_GROUP;
+    protected GroupMembershipOperation operation = GroupMembershipOperation.DEFAULT;
     protected Optional<Duration> timeout = Optional.of(Duration.ofMillis(Long.MAX_VALUE));
 
     private CloseOptions() {}

@@ -19,8 +19,11 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.streams.CloseOptions.GroupMembershipOperation;
 import org.apache.kafka.streams.errors.StreamsNotStartedException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.processor.StandbyUpdateListener;
@@ -260,12 +263,11 @@ public class KafkaStreams implements AutoCloseable {
 
     @Deprecated
     public boolean close(CloseOptions options) {
-        var current = org.apache.kafka.streams.CloseOptions.timeout(options.timeout);
-        return close(
-                options.leaveGroup
-                        ? current.withGroupMembershipOperation(
-                                org.apache.kafka.streams.CloseOptions.GroupMembershipOperation.LEAVE_GROUP)
-                        : current);
+        return close(org.apache.kafka.streams.CloseOptions.timeout(options.timeout)
+                .withGroupMembershipOperation(
+                        options.leaveGroup
+                                ? GroupMembershipOperation.LEAVE_GROUP
+                                : GroupMembershipOperation.REMAIN_IN_GROUP));
     }
 
     /** Deletes the local state. The next start restores it from the changelogs. */
@@ -303,15 +305,24 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Serializer<K> serializer) {
+        return queryMetadataForKey(store, key, new RecordHeaders(), serializer);
+    }
+
+    public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, Headers headers, Serializer<K> serializer) {
         validateIsRunningOrRebalancing();
         requireKey(store, key);
-        return hosts.locate(store, key, Objects.requireNonNull(serializer, "keySerializer cannot be null"));
+        return hosts.locate(store, key, headers, Objects.requireNonNull(serializer, "keySerializer cannot be null"));
     }
 
     public <K> KeyQueryMetadata queryMetadataForKey(String store, K key, StreamPartitioner<? super K, ?> partitioner) {
+        return queryMetadataForKey(store, key, new RecordHeaders(), partitioner);
+    }
+
+    public <K> KeyQueryMetadata queryMetadataForKey(
+            String store, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         validateIsRunningOrRebalancing();
         requireKey(store, key);
-        return hosts.locate(store, key, Objects.requireNonNull(partitioner, "partitioner cannot be null"));
+        return hosts.locate(store, key, headers, Objects.requireNonNull(partitioner, "partitioner cannot be null"));
     }
 
     private static void requireKey(String store, Object key) {

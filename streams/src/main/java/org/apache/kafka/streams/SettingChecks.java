@@ -3,7 +3,6 @@ package org.apache.kafka.streams;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -22,7 +21,6 @@ final class SettingChecks {
         StreamsConfig.verifyTopologyOptimizationConfigs(config.getString(StreamsConfig.TOPOLOGY_OPTIMIZATION_CONFIG));
         transactionTimeout();
         metricsPush();
-        staticMembership();
         clientTags();
     }
 
@@ -53,22 +51,6 @@ final class SettingChecks {
                     && Boolean.FALSE.equals(ConfigDef.parseType(setting, given.get(setting), ConfigDef.Type.BOOLEAN))) {
                 throw new ConfigException(setting, false, "it contradicts " + name + "=true; turn off both or neither");
             }
-        }
-    }
-
-    private void staticMembership() {
-        if (!config.isStreamsProtocolEnabled()) {
-            return;
-        }
-        String name = ConsumerConfig.GROUP_INSTANCE_ID_CONFIG;
-        Object id = config.originals()
-                .getOrDefault(
-                        StreamsConfig.mainConsumerPrefix(name),
-                        clients.given(ConsumerConfig.configNames(), StreamsConfig.CONSUMER_PREFIX)
-                                .get(name));
-        if (id != null) {
-            throw new ConfigException(
-                    name, id, "a streams group has no static members; remove it or set group.protocol=classic");
         }
     }
 

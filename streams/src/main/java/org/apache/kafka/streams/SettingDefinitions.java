@@ -37,6 +37,7 @@ final class SettingDefinitions {
         define(all, "connections.max.idle.ms", ConfigDef.Type.LONG, 540000L);
         define(all, "default.client.supplier", ConfigDef.Type.CLASS, DefaultKafkaClientSupplier.class);
         define(all, "enable.metrics.push", ConfigDef.Type.BOOLEAN, true);
+        define(all, "metadata.cluster.check.enable", ConfigDef.Type.BOOLEAN, true);
         define(all, "metadata.max.age.ms", ConfigDef.Type.LONG, 300000L, Range.atLeast(0));
         define(all, "metadata.recovery.rebootstrap.trigger.ms", ConfigDef.Type.LONG, 300000L, Range.atLeast(0));
         define(
@@ -89,6 +90,14 @@ final class SettingDefinitions {
                 ConfigDef.Type.STRING,
                 new File(System.getProperty("java.io.tmpdir"), "kafka-streams").getPath());
         define(all, "statestore.cache.max.bytes", ConfigDef.Type.LONG, 10485760L, Range.atLeast(0));
+        define(all, "enable.transactional.statestores", ConfigDef.Type.BOOLEAN, false);
+        define(all, "statestore.uncommitted.max.bytes", ConfigDef.Type.LONG, 64L << 20, Range.atLeast(-1));
+        define(
+                all,
+                "default.interactive.query.isolation.level",
+                ConfigDef.Type.STRING,
+                "READ_UNCOMMITTED",
+                CaseInsensitiveValidString.in("READ_UNCOMMITTED", "READ_COMMITTED"));
         define(all, "windowstore.changelog.additional.retention.ms", ConfigDef.Type.LONG, 86400000L);
     }
 
@@ -121,6 +130,7 @@ final class SettingDefinitions {
                 ConfigDef.ListSize.atMostOfSize(StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_LIST_SIZE));
         define(all, "rack.aware.assignment.traffic_cost", ConfigDef.Type.INT, null);
         define(all, "task.assignor.class", ConfigDef.Type.STRING, null);
+        define(all, "topology.description.push.enabled", ConfigDef.Type.BOOLEAN, true);
         define(all, "upgrade.from", ConfigDef.Type.STRING, null);
     }
 

@@ -20,6 +20,7 @@ public final class TopologyConfig extends AbstractConfig {
     public final StreamsConfig applicationConfigs;
     public final Properties topologyOverrides;
     public final boolean eosEnabled;
+    public final boolean transactionalStateStoresEnabled;
     public final int maxBufferedSize;
     public final long maxTaskIdleMs;
     public final long taskTimeoutMs;
@@ -42,6 +43,7 @@ public final class TopologyConfig extends AbstractConfig {
         topologyOverrides = overrides;
         StreamsConfig merged = TaskOverrides.apply(name, overrides, config);
         eosEnabled = "exactly_once_v2".equals(config.getString("processing.guarantee"));
+        transactionalStateStoresEnabled = config.getBoolean("enable.transactional.statestores");
         maxBufferedSize = merged.getInt("buffered.records.per.partition");
         maxTaskIdleMs = merged.getLong("max.task.idle.ms");
         taskTimeoutMs = merged.getLong("task.timeout.ms");
@@ -89,6 +91,7 @@ public final class TopologyConfig extends AbstractConfig {
     /** The settings of one task, with its own extractor and handlers. */
     public static class TaskConfig {
         public final boolean eosEnabled;
+        public final boolean transactionalStateStoresEnabled;
         public final int maxBufferedSize;
         public final long maxTaskIdleMs;
         public final long taskTimeoutMs;
@@ -98,6 +101,7 @@ public final class TopologyConfig extends AbstractConfig {
 
         private TaskConfig(TopologyConfig config) {
             eosEnabled = config.eosEnabled;
+            transactionalStateStoresEnabled = config.transactionalStateStoresEnabled;
             maxBufferedSize = config.maxBufferedSize;
             maxTaskIdleMs = config.maxTaskIdleMs;
             taskTimeoutMs = config.taskTimeoutMs;

@@ -229,6 +229,7 @@ public class TopologyTestDriver implements Closeable {
                 }
                 // The driver never restarts, so what operators owe to a commit can wait until no record is on its way.
                 task.flushCaches();
+                task.transactions().commit();
             } while (!host.sent.isEmpty());
         } finally {
             collect();

@@ -37,7 +37,7 @@ public final class InternalsScenario {
                 origin.timestamp() + " " + origin.offset() + " " + origin.partition(),
                 host.stateStoreNames() + " " + host.standbyStateStoreNames(),
                 keys.build().name() + windows.build().name() + sessions.build().name(),
-                partitioner.partitions("topic", "key" + seed, "value", 100),
+                partitioner.partitions("topic", "key" + seed, "value", new RecordHeaders(), 100),
                 Consumed.with(text, text).equals(Consumed.with(text, text).withName("name")),
                 Produced.with(text, text).equals(Produced.with(text, text).withName("name")),
                 To.child("child").equals(To.child("child").withTimestamp(seed - 1L)));

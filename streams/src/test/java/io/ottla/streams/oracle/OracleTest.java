@@ -59,6 +59,11 @@ class OracleTest {
     }
 
     @Test
+    void wholeRecordsReachQueriesPartitionersAndJoiners(@TempDir Path directory) throws Exception {
+        compare(WholeRecordsScenario.class, IntStream.of(0), directory);
+    }
+
+    @Test
     void theTestDriverBehavesAsKafkas(@TempDir Path directory) throws Exception {
         compare(DriverScenario.class, IntStream.of(0, 1000), directory);
     }

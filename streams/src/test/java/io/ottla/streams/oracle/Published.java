@@ -18,8 +18,13 @@ public final class Published extends URLClassLoader {
                 Published.class.getClassLoader());
     }
 
+    /** Whether this is the copy of a scenario that links against Kafka's jars. */
+    static boolean hasLoaded(Class<?> scenario) {
+        return scenario.getClassLoader().getClass().getName().equals(Published.class.getName());
+    }
+
     static Path path(String name) {
-        return Path.of("target/oracle/kafka-" + name + "-4.3.1.jar");
+        return Path.of("target/oracle/kafka-" + name + "-4.4.0.jar");
     }
 
     private static URL jar(String name) throws IOException {

@@ -75,6 +75,8 @@ public final class Scenario {
         if (seed % 13 == 12) {
             settings.put("statestore.cache.max.bytes", 0);
         }
+        // Transactions must not change a result, so Kafka's library runs without them.
+        settings.put("enable.transactional.statestores", seed / 2 % 2 == 1 && !Published.hasLoaded(Scenario.class));
         Topology topology = generator.builder.build(settings);
         List<String> seen = new ArrayList<>(List.of(topology.describe().toString()));
         Serializer<String> text = Serdes.String().serializer();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -152,7 +153,8 @@ class SerdeHeadersTest {
             assertThat(answer.getResult()).isEqualTo(ValueAndTimestamp.make("v", 7));
             assertThat(new KeyValueView<>(
                                     () -> List.of(copy.<ReadOnlyKeyValueStore<String, String>>store("s")),
-                                    ValueFormat.PLAIN)
+                                    ValueFormat.PLAIN,
+                                    IsolationLevel.READ_UNCOMMITTED)
                             .get("k"))
                     .isEqualTo("v");
         }

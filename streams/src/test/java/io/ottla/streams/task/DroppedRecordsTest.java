@@ -29,7 +29,7 @@ class DroppedRecordsTest {
                 .to("out", Produced.streamPartitioner((topic, key, value, count) -> Optional.of(Set.of())));
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
-        Logger log = (Logger) LoggerFactory.getLogger(Failures.class);
+        Logger log = (Logger) LoggerFactory.getLogger(RecordFailures.class);
         log.setLevel(ch.qos.logback.classic.Level.WARN);
         log.addAppender(lines);
         try (var task = RunningTask.start(

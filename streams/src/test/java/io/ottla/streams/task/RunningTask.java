@@ -136,7 +136,7 @@ public final class RunningTask implements AutoCloseable {
     public void commit() {
         task.flushCaches();
         task.resultsDelivered();
-        task.committed(Map.of());
+        task.flushStores(Map.of());
         collect();
     }
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.streams.KeyQueryMetadata;
 import org.apache.kafka.streams.StreamsMetadata;
@@ -62,7 +63,7 @@ public record HostDirectory(Instance app, LocalState state) {
     }
 
     /** Locates a key where the application's own sinks put it. Returns null for an unknown store. */
-    public <K> @Nullable KeyQueryMetadata locate(String store, K key, Serializer<K> serializer) {
+    public <K> @Nullable KeyQueryMetadata locate(String store, K key, Headers headers, Serializer<K> serializer) {
         List<String> inputs = app.plan().sourceTopicsForStore(store);
         Optional<StreamPartitioner<Object, Object>> byInnerKey = app.plan().windowedSinks().stream()
                 .filter(sink -> key instanceof Windowed && sink.topic() != null && inputs.contains(sink.topic()))
@@ -73,12 +74,13 @@ public record HostDirectory(Instance app, LocalState state) {
             return KeyQueryMetadata.NOT_AVAILABLE;
         }
         return byInnerKey.isPresent() && placement.equals(Optional.of(Placement.INNER))
-                ? locate(store, key, byInnerKey.get())
-                : locate(store, key, new DefaultStreamPartitioner<K, Object>(serializer));
+                ? locate(store, key, headers, byInnerKey.get())
+                : locate(store, key, headers, new DefaultStreamPartitioner<K, Object>(serializer));
     }
 
     /** Returns null for an unknown store. */
-    public <K> @Nullable KeyQueryMetadata locate(String store, K key, StreamPartitioner<? super K, ?> partitioner) {
+    public <K> @Nullable KeyQueryMetadata locate(
+            String store, K key, Headers headers, StreamPartitioner<? super K, ?> partitioner) {
         if (state.globalStores().containsKey(store)) {
             return new KeyQueryMetadata(
                     Objects.requireNonNullElse(
@@ -101,7 +103,12 @@ public record HostDirectory(Instance app, LocalState state) {
             return KeyQueryMetadata.NOT_AVAILABLE;
         }
         Set<Integer> chosen = partitioner
-                .partitions(largest.get().getKey(), key, null, largest.get().getValue())
+                .partitions(
+                        largest.get().getKey(),
+                        key,
+                        null,
+                        headers,
+                        largest.get().getValue())
                 .orElse(Set.of());
         if (chosen.size() != 1) {
             throw new IllegalArgumentException(

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.TopologyDescription;
@@ -35,7 +36,7 @@ public final class HostedInstance {
     public record TaskStatus(String id, String state, long lag) {}
 
     /** A readable copy of one partition of a store, with its next changelog offset. */
-    public record Copy(int partition, boolean active, long position, StateStore store) {}
+    public record Copy(int partition, boolean active, long position, StateStore store, IsolationLevel isolation) {}
 
     /** A store. Its topics are the changelog or else the inputs. It has no partitions before the first assignment. */
     public record Store(
@@ -131,7 +132,7 @@ public final class HostedInstance {
     private List<Copy> copies(Subtopology part, String name) {
         StateStore global = state.globalStores().get(name);
         if (global != null) {
-            return List.of(new Copy(0, true, 0, global));
+            return List.of(new Copy(0, true, 0, global, IsolationLevel.READ_UNCOMMITTED));
         }
         List<Copy> copies = new ArrayList<>();
         Set<TaskId> owned = threads.ownedTasks();
@@ -144,8 +145,12 @@ public final class HostedInstance {
                 long position =
                         task.position(new TopicPartition(part.changelogs().getOrDefault(name, ""), partition));
                 Optional.ofNullable(task.core().stores().get(name))
-                        .ifPresent(store ->
-                                copies.add(new Copy(partition, running && owned.contains(task.id()), position, store)));
+                        .ifPresent(store -> copies.add(new Copy(
+                                partition,
+                                running && owned.contains(task.id()),
+                                position,
+                                store,
+                                app.settings().queryIsolation())));
             }
         }
         return copies;

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
@@ -64,9 +65,18 @@ public record StoreQueries(Supervisor supervisor) {
                 }
                 return (List<S>) found;
             }
+
+            @Override
+            public IsolationLevel isolationLevel() {
+                return defaultIsolation();
+            }
         };
         provider.stores(parameters.storeName(), parameters.queryableStoreType());
         return parameters.queryableStoreType().create(provider, parameters.storeName());
+    }
+
+    private IsolationLevel defaultIsolation() {
+        return supervisor.instance().settings().queryIsolation();
     }
 
     private List<StateStore> find(String name, StoreQueryParameters<?> parameters) {
@@ -129,12 +139,14 @@ public record StoreQueries(Supervisor supervisor) {
         return result;
     }
 
-    private static <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request) {
+    private <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request) {
         try {
             return store.query(
                     request.getQuery(),
                     request.isRequireActive() ? PositionBound.unbounded() : request.getPositionBound(),
-                    new QueryConfig(request.executionInfoEnabled()));
+                    new QueryConfig(
+                            request.executionInfoEnabled(),
+                            request.isolationLevel().orElseGet(this::defaultIsolation)));
         } catch (StreamsException e) {
             return QueryResult.forFailure(FailureReason.STORE_EXCEPTION, e.toString());
         }

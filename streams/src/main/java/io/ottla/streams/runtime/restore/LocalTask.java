@@ -11,6 +11,7 @@ import io.ottla.streams.task.TaskHost;
 import io.ottla.streams.topology.Subtopology;
 import java.io.File;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -62,6 +63,10 @@ public final class LocalTask implements TaskHost {
     private volatile @Nullable Task core;
     private volatile long lag;
     private volatile boolean caughtUp;
+
+    /** Whether the files of the running task can be trusted after a crash. */
+    private boolean keepsCheckpoint = true;
+
     private boolean sending;
     private boolean loggedSinceCommit;
 
@@ -228,16 +233,35 @@ public final class LocalTask implements TaskHost {
         phase = Phase.RESTORING;
     }
 
-    /** Starts the processors. Under exactly once the files now receive uncommitted data, so they lose their checkpoint. */
+    /** Starts the processors. Under exactly once, files that now receive uncommitted data lose their checkpoint. */
     public void start() {
         if (app.settings().exactlyOnce() && !part.global()) {
-            files.checkpoint().delete();
+            keepsCheckpoint = hasSafeFiles();
+            if (keepsCheckpoint) {
+                checkpoint();
+            } else {
+                files.checkpoint().delete();
+            }
         }
         deleteLibraryCopy();
         sending = true;
         core().start();
         caughtUp = false;
         phase = Phase.RUNNING;
+    }
+
+    private boolean hasSafeFiles() {
+        if (!core().transactions().enabled()) {
+            return false;
+        }
+        List<String> unsafe = core().transactions().storesWithUnsafeFiles();
+        if (!unsafe.isEmpty()) {
+            LOG.warn(
+                    "Task {} is restored in full after a crash, because the stores {} are custom ones or have no changelog",
+                    id,
+                    unsafe);
+        }
+        return unsafe.isEmpty();
     }
 
     /** Closes the processors and keeps the stores open. What the processors write meanwhile is not sent. */
@@ -247,14 +271,15 @@ public final class LocalTask implements TaskHost {
         core().stop();
     }
 
-    /** Whether a logged store has changed since {@link #committed}. */
+    /** Whether a logged store has changed since {@link #afterCommit}. */
     public boolean hasUncommittedChanges() {
         return loggedSinceCommit || core().cachesDirty() || core().holdsWrites();
     }
 
     /** Notes that everything in the stores is committed. */
-    public void committed() {
+    public void afterCommit() {
         loggedSinceCommit = false;
+        core().afterCommit();
     }
 
     /** Deletes the task's files from Kafka's library, unless they are the only copy of a store. */
@@ -262,9 +287,18 @@ public final class LocalTask implements TaskHost {
         files.deleteLibraryCopy(core().stores());
     }
 
-    /** Call only when everything in the stores is committed. */
+    /**
+     * Flushes the stores, which also frees the write buffers of quiet ones. Call it only when everything in them is committed. Files that
+     * get uncommitted data have no checkpoint while the task runs.
+     */
     public void checkpoint() {
+        if (phase != Phase.RUNNING) {
+            core().transactions().end();
+        }
         flushStores();
+        if (phase == Phase.RUNNING && !keepsCheckpoint) {
+            return;
+        }
         Map<TopicPartition, Long> durable = new HashMap<>(positions);
         durable.keySet().removeIf(changelog -> !storeOf(changelog).persistent());
         if (core().stores().values().stream().anyMatch(StateStore::persistent)) {
@@ -272,9 +306,8 @@ public final class LocalTask implements TaskHost {
         }
     }
 
-    /** Frees write buffers. A quiet store would otherwise keep its share of the memory budget. */
-    public void flushStores() {
-        core().committed(lastOffsets());
+    void flushStores() {
+        core().flushStores(lastOffsets());
     }
 
     /**

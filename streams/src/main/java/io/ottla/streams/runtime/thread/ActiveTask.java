@@ -195,8 +195,8 @@ final class ActiveTask implements TaskMetadata {
         local.core().meters().buffered.set(total);
     }
 
-    /** Processes buffered records from now until the deadline, and returns their number. */
-    int process(long nowMs, long deadlineMs) {
+    /** Processes buffered records until the deadline, or until its uncommitted writes exceed these bytes. Returns their number. */
+    int process(long nowMs, long deadlineMs, long maxUncommittedBytes) {
         Task core = local.core();
         int count = 0;
         idledInputs = 0;
@@ -207,7 +207,9 @@ final class ActiveTask implements TaskMetadata {
                 core.process();
                 count++;
                 core.punctuateStreamTime();
-                if (core.commitRequested() || app.time().milliseconds() >= deadlineMs) {
+                if (core.commitRequested()
+                        || uncommittedBytes() > maxUncommittedBytes
+                        || app.time().milliseconds() >= deadlineMs) {
                     break;
                 }
             }
@@ -220,6 +222,10 @@ final class ActiveTask implements TaskMetadata {
             idleSinceMs = nowMs;
         }
         return count;
+    }
+
+    long uncommittedBytes() {
+        return local.core().transactions().uncommittedBytes();
     }
 
     /** Whether a record is buffered, and no empty input has or may soon have an earlier one. */
@@ -285,8 +291,7 @@ final class ActiveTask implements TaskMetadata {
         touched.removeIf(input -> !hasBuffered(input));
         changed = !touched.isEmpty();
         ran = false;
-        local.committed();
-        local.core().afterCommit();
+        local.afterCommit();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.ottla.streams.runtime.thread;
 
+import static org.apache.kafka.streams.processor.internals.StreamThread.runLoop;
+
 import io.ottla.streams.runtime.Failures;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Interval;
@@ -74,6 +76,7 @@ final class StreamThread extends Thread {
     private final Retries retries = new Retries();
     private volatile Phase phase = Phase.CREATED;
     private volatile boolean stopping;
+    private volatile long maxUncommittedBytes = Long.MAX_VALUE;
     private volatile CloseOptions closing = CloseOptions.timeout(CLOSE_TIMEOUT);
 
     /** Whether the last round processed records. */
@@ -128,8 +131,10 @@ final class StreamThread extends Thread {
         return stopping;
     }
 
-    CacheBudget budget() {
-        return budget;
+    /** Takes its share of the heap for caches and transactions. */
+    void shareMemoryWith(int threads) {
+        budget.resize(app.settings().cacheBytes() / threads);
+        maxUncommittedBytes = app.settings().uncommittedBytes() / threads;
     }
 
     ThreadTasks tasks() {
@@ -151,8 +156,10 @@ final class StreamThread extends Thread {
     /** Without a choice, the thread leaves its group unless it is a static member. */
     void requestStop(org.apache.kafka.streams.CloseOptions.@Nullable GroupMembershipOperation membership) {
         if (membership != null) {
+            var chosen = CloseOptions.GroupMembershipOperation.valueOf(membership.name());
+            boolean remains = chosen == CloseOptions.GroupMembershipOperation.DEFAULT && !app.streamsGroup();
             closing = CloseOptions.groupMembershipOperation(
-                    CloseOptions.GroupMembershipOperation.valueOf(membership.name()));
+                    remains ? CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP : chosen);
         }
         stopping = true;
     }
@@ -161,7 +168,7 @@ final class StreamThread extends Thread {
     public void run() {
         try {
             while (!stopping) {
-                attempt();
+                runLoop(this::attempt);
             }
             // Tasks are left open if the stop came during a recovery.
             tasks.abandon();
@@ -232,12 +239,7 @@ final class StreamThread extends Thread {
         List<ActiveTask> running = tasks.running();
         busy = false;
         if (group.mayCommit()) {
-            running.stream().takeWhile(task -> app.mayProcess()).forEach(this::process);
-            output.check();
-            if (commits.due()
-                    || running.stream().anyMatch(task -> task.local().core().commitRequested())) {
-                commit();
-            }
+            processAndCommit(running);
         }
         Set<TopicPartition> paused = group.consumer().paused();
         running.forEach(task -> task.throttle(paused));
@@ -271,9 +273,37 @@ final class StreamThread extends Thread {
         restoredRecords = records;
     }
 
-    private void process(ActiveTask task) {
+    /** Stores whose transactions are full force a commit. Until that succeeds, nothing is processed. */
+    private void processAndCommit(List<ActiveTask> running) {
+        long room = roomInTransactions(running);
+        for (ActiveTask task : running) {
+            if (room < 0) {
+                commit();
+                room = roomInTransactions(running);
+            }
+            if (room < 0 || !app.mayProcess()) {
+                break;
+            }
+            room += task.uncommittedBytes();
+            process(task, room);
+            room -= task.uncommittedBytes();
+        }
+        output.check();
+        if (commits.due()
+                || room < 0
+                || running.stream().anyMatch(task -> task.local().core().commitRequested())) {
+            commit();
+        }
+    }
+
+    private long roomInTransactions(List<ActiveTask> running) {
+        return maxUncommittedBytes
+                - running.stream().mapToLong(ActiveTask::uncommittedBytes).sum();
+    }
+
+    private void process(ActiveTask task, long room) {
         long startMs = app.time().milliseconds();
-        int count = task.process(startMs, startMs + SLICE_MS);
+        int count = task.process(startMs, startMs + SLICE_MS, room);
         if (count > 0) {
             busy = true;
             long tookMs = since(startMs);

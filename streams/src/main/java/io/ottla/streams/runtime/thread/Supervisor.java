@@ -183,13 +183,13 @@ public final class Supervisor {
                 .orElseThrow();
         StreamThread thread = new StreamThread(app, localState, this, index);
         threads.add(thread);
-        divideCache();
+        divideMemory();
         return thread;
     }
 
-    private void divideCache() {
+    private void divideMemory() {
         List<StreamThread> working = working();
-        working.forEach(thread -> thread.budget().resize(app.settings().cacheBytes() / working.size()));
+        working.forEach(thread -> thread.shareMemoryWith(working.size()));
     }
 
     /** Blocks until the global stores are loaded. */
@@ -257,7 +257,7 @@ public final class Supervisor {
 
     void ended(StreamThread thread) {
         threads.remove(thread);
-        divideCache();
+        divideMemory();
         refresh();
     }
 

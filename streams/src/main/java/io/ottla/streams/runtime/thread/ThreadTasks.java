@@ -157,9 +157,7 @@ final class ThreadTasks implements MemberTasks {
     /** Call right after a commit. The restore thread writes the checkpoints of the tasks that it holds. */
     void checkpoint() {
         for (LocalTask task : open.values()) {
-            if (app.settings().exactlyOnce() && task.phase() == LocalTask.Phase.RUNNING) {
-                task.flushStores();
-            } else if (!restorer.holds(task)) {
+            if (!restorer.holds(task)) {
                 task.checkpoint();
             }
             deleteLibraryCopyOfStandby(task);

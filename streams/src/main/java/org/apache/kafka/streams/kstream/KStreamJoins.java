@@ -32,10 +32,33 @@ public interface KStreamJoins<K, V> {
         return join(table, mapper, joiner, Named.GENERATED);
     }
 
-    <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
             GlobalKTable<GlobalKey, GlobalValue> table,
             KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
             ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner,
+            Named named) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        ValueJoinerWithStreamAndMappedKey<K, GlobalKey, V, GlobalValue, VOut> withKeys =
+                (key, mapped, left, right) -> joiner.apply(key, left, right);
+        return join(table, mapper, withKeys, named);
+    }
+
+    /** The joiner also sees the key that the mapper has chosen. */
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
+            GlobalKTable<GlobalKey, GlobalValue> table,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithStreamAndMappedKey<
+                            ? super K, ? super GlobalKey, ? super V, ? super GlobalValue, ? extends VOut>
+                    joiner) {
+        return join(table, mapper, joiner, Named.GENERATED);
+    }
+
+    <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
+            GlobalKTable<GlobalKey, GlobalValue> table,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithStreamAndMappedKey<
+                            ? super K, ? super GlobalKey, ? super V, ? super GlobalValue, ? extends VOut>
+                    joiner,
             Named named);
 
     /** Looks each record up in the table, at its timestamp if the table is versioned. */
@@ -125,10 +148,33 @@ public interface KStreamJoins<K, V> {
         return leftJoin(table, mapper, joiner, Named.GENERATED);
     }
 
-    <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
             GlobalKTable<GlobalKey, GlobalValue> table,
             KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
             ValueJoinerWithKey<? super K, ? super V, ? super GlobalValue, ? extends VOut> joiner,
+            Named named) {
+        Objects.requireNonNull(joiner, "joiner cannot be null");
+        ValueJoinerWithStreamAndMappedKey<K, GlobalKey, V, GlobalValue, VOut> withKeys =
+                (key, mapped, left, right) -> joiner.apply(key, left, right);
+        return leftJoin(table, mapper, withKeys, named);
+    }
+
+    /** The joiner also sees the key that the mapper has chosen. */
+    default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
+            GlobalKTable<GlobalKey, GlobalValue> table,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithStreamAndMappedKey<
+                            ? super K, ? super GlobalKey, ? super V, ? super GlobalValue, ? extends VOut>
+                    joiner) {
+        return leftJoin(table, mapper, joiner, Named.GENERATED);
+    }
+
+    <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
+            GlobalKTable<GlobalKey, GlobalValue> table,
+            KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
+            ValueJoinerWithStreamAndMappedKey<
+                            ? super K, ? super GlobalKey, ? super V, ? super GlobalValue, ? extends VOut>
+                    joiner,
             Named named);
 
     /** Also joins this stream's unmatched records with null, after their window has closed. */

@@ -43,4 +43,9 @@ public interface StateStore {
     default <R> QueryResult<R> query(Query<R> query, PositionBound bound, QueryConfig config) {
         return QueryResult.forUnknownQueryType(query, this);
     }
+
+    /** The heap of the writes that wait for a commit. It counts against {@code statestore.uncommitted.max.bytes}. */
+    default long approximateNumUncommittedBytes() {
+        return 0;
+    }
 }

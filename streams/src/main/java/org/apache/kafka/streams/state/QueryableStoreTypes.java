@@ -21,7 +21,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlyKeyValueStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -38,7 +38,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlyKeyValueStore<K, ValueAndTimestamp<V>> create(StateStoreProvider provider, String storeName) {
-            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -58,7 +58,7 @@ public final class QueryableStoreTypes {
         @Override
         public ReadOnlyKeyValueStore<K, ValueTimestampHeaders<V>> create(
                 StateStoreProvider provider, String storeName) {
-            return new KeyValueView<>(() -> provider.stores(storeName, this), shown);
+            return new KeyValueView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -74,7 +74,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlyWindowStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new WindowView<>(() -> provider.stores(storeName, this), shown);
+            return new WindowView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -91,7 +91,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlyWindowStore<K, ValueAndTimestamp<V>> create(StateStoreProvider provider, String storeName) {
-            return new WindowView<>(() -> provider.stores(storeName, this), shown);
+            return new WindowView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -109,7 +109,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlyWindowStore<K, ValueTimestampHeaders<V>> create(StateStoreProvider provider, String storeName) {
-            return new WindowView<>(() -> provider.stores(storeName, this), shown);
+            return new WindowView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -125,7 +125,7 @@ public final class QueryableStoreTypes {
 
         @Override
         public ReadOnlySessionStore<K, V> create(StateStoreProvider provider, String storeName) {
-            return new SessionView<>(() -> provider.stores(storeName, this), shown);
+            return new SessionView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 
@@ -144,7 +144,7 @@ public final class QueryableStoreTypes {
         @Override
         public ReadOnlySessionStore<K, AggregationWithHeaders<V>> create(
                 StateStoreProvider provider, String storeName) {
-            return new SessionView<>(() -> provider.stores(storeName, this), shown);
+            return new SessionView<>(() -> provider.stores(storeName, this), shown, provider.isolationLevel());
         }
     }
 

@@ -2,6 +2,7 @@ package org.apache.kafka.streams.state;
 
 import io.ottla.streams.store.StoreTimes;
 import java.time.Instant;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.kstream.Windowed;
 
 /** Reads sessions by key and time. Bounds are included. */
@@ -59,5 +60,10 @@ public interface ReadOnlySessionStore<K, AGG> {
 
     default AGG fetchSession(K key, Instant start, Instant end) {
         return fetchSession(key, StoreTimes.millis(start), StoreTimes.millis(end));
+    }
+
+    /** A view for queries. At {@code READ_COMMITTED} it lacks the writes that wait in a cache or a transaction. */
+    default ReadOnlySessionStore<K, AGG> readOnly(IsolationLevel level) {
+        return this;
     }
 }

@@ -1,6 +1,7 @@
 package org.apache.kafka.streams.state;
 
 import java.time.Instant;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.kstream.Windowed;
 
 /** Reads windows by key and start time. Bounds are included. */
@@ -29,5 +30,10 @@ public interface ReadOnlyWindowStore<K, V> {
 
     default KeyValueIterator<Windowed<K>, V> backwardAll() {
         throw new UnsupportedOperationException("This store does not support the operation");
+    }
+
+    /** A view for queries. At {@code READ_COMMITTED} it lacks the writes that wait in a cache or a transaction. */
+    default ReadOnlyWindowStore<K, V> readOnly(IsolationLevel level) {
+        return this;
     }
 }

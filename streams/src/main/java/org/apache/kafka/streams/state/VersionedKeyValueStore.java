@@ -1,5 +1,6 @@
 package org.apache.kafka.streams.state;
 
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.streams.processor.StateStore;
 
 /** A store that keeps earlier values of a key for a history retention period. */
@@ -16,4 +17,9 @@ public interface VersionedKeyValueStore<K, V> extends StateStore {
     VersionedRecord<V> get(K key);
 
     VersionedRecord<V> get(K key, long asOf);
+
+    /** A view for queries. At {@code READ_COMMITTED} it lacks the writes that wait in a cache or a transaction. */
+    default VersionedKeyValueStore<K, V> readOnly(IsolationLevel level) {
+        return this;
+    }
 }

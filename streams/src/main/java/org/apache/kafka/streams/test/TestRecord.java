@@ -89,6 +89,11 @@ public class TestRecord<K, V> {
         return time;
     }
 
+    /** The same as {@link #equals}, because a test record has no partition. */
+    public boolean equalsIgnorePartition(TestRecord<? extends K, ? super V> other) {
+        return equals(other);
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof TestRecord<?, ?> that

@@ -7,7 +7,7 @@ import org.apache.kafka.streams.errors.StreamsException;
 
 /** A key, value, timestamp and headers. Each record has its own copy of the headers. */
 @SuppressWarnings({"AvoidCommonTypeNames", "JavaLangClash"}) // The published API has this name.
-public class Record<K, V> {
+public class Record<K, V> implements ReadOnlyRecord<K, V> {
     private final K key;
     private final V value;
     private final long timestamp;
@@ -32,18 +32,22 @@ public class Record<K, V> {
         return new Record<>(key, value, timestamp, headers);
     }
 
+    @Override
     public K key() {
         return key;
     }
 
+    @Override
     public V value() {
         return value;
     }
 
+    @Override
     public long timestamp() {
         return timestamp;
     }
 
+    @Override
     public Headers headers() {
         return headers;
     }

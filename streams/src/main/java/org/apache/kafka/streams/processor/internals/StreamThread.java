@@ -1,8 +1,13 @@
 package org.apache.kafka.streams.processor.internals;
 
-/** Only the states of a stream thread, with which libraries compare {@code ThreadMetadata.threadState()}. */
+/** What other libraries know of a stream thread. They compare {@code ThreadMetadata.threadState()} with its states. */
 public final class StreamThread {
     private StreamThread() {}
+
+    /** Within this method, OpenTelemetry's Java agent leaves the spans of consumed records to {@link StreamTask}. */
+    public static void runLoop(Runnable loop) {
+        loop.run();
+    }
 
     /** The states of a stream thread. */
     public enum State {

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the error handlers, sends their dead letters, and throws unless they resume. */
-final class Failures {
-    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+final class RecordFailures {
+    private static final Logger LOG = LoggerFactory.getLogger(RecordFailures.class);
 
     private final TaskContext task;
     private final DeserializationExceptionHandler reading;
@@ -31,7 +31,7 @@ final class Failures {
     /** Passes through the upstream processors without being handled again. */
     private @Nullable RuntimeException fatal;
 
-    Failures(TaskContext task, StreamsConfig config) {
+    RecordFailures(TaskContext task, StreamsConfig config) {
         this.task = task;
         reading = config.deserializationExceptionHandler();
         writing = config.productionExceptionHandler();
@@ -56,7 +56,7 @@ final class Failures {
             throw (RuntimeException) cause;
         }
         ErrorContext where = new ErrorContext(task.current, node, task.taskId());
-        if (Causes.of(cause).anyMatch(Failures::ofStore)) {
+        if (Causes.of(cause).anyMatch(RecordFailures::ofStore)) {
             throw fatal(new StreamsException(
                     "A store failed (" + where + "): " + cause.getMessage(), cause, task.taskId()));
         }

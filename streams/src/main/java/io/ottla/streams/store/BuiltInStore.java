@@ -1,0 +1,28 @@
+package io.ottla.streams.store;
+
+import org.apache.kafka.streams.processor.StateStore;
+
+/** What a task asks of the engine's own stores, also where the application has wrapped one. */
+public interface BuiltInStore extends StateStore {
+    /** Writes, logs and reports all updates that a cache holds back. */
+    default void flushCache() {}
+
+    /** Whether a flush may forward records. */
+    default boolean dirty() {
+        return false;
+    }
+
+    /** From now on, writes stay on the heap until {@link #commitTransaction}. A store that cannot do so ignores it. */
+    default void beginTransactions() {}
+
+    /** Whether {@link #beginTransactions} has an effect. */
+    default boolean canBeTransactional() {
+        return false;
+    }
+
+    /** Applies the writes that wait. Call it when the brokers have committed them. */
+    default void commitTransaction() {}
+
+    /** Commits, and applies later writes at once. */
+    default void endTransactions() {}
+}
