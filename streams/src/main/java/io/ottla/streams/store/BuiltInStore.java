@@ -12,6 +12,11 @@ public interface BuiltInStore extends StateStore {
         return false;
     }
 
+    /** Whether it rests on a byte store of the application. */
+    default boolean hasCustomBytes() {
+        return false;
+    }
+
     /** From now on, writes stay on the heap until {@link #commitTransaction}. A store that cannot do so ignores it. */
     default void beginTransactions() {}
 

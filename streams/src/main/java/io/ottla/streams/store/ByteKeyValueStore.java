@@ -21,8 +21,10 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
         super(name, data);
     }
 
-    void onEviction(Consumer<Bytes> listener) {
+    /** Returns whether the store ever evicts. */
+    boolean reportEvictions(Consumer<Bytes> listener) {
         evictions = listener;
+        return evicts();
     }
 
     @Override

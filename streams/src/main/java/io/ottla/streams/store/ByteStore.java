@@ -88,9 +88,8 @@ abstract class ByteStore implements StateStore {
         }
     }
 
-    /** In a store that evicts, a waiting write could not push another entry out. */
-    boolean canBeTransactional() {
-        return !(base instanceof MemoryBytes memory && memory.evicts());
+    boolean evicts() {
+        return base instanceof MemoryBytes memory && memory.evicts();
     }
 
     void setTransactional(boolean value) {

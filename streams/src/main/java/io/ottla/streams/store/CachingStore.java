@@ -128,13 +128,10 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     /** Writes a value, or deletes for null. The key was serialized with the headers from {@link #headersFor}. */
     void update(R address, Bytes key, @Nullable V value, Headers headers) {
-        byte[] raw = value == null
-                ? null
-                : format.encode(serialize(format.valueOf(value), headers), format.timestampOf(value), headers);
+        byte[] raw = encode(value, headers);
         if (cache == null) {
             write(address, raw);
-            written(headers);
-            logUpdate(address, raw, headers);
+            writtenBelow(address, raw, headers);
             return;
         }
         // Set here and not in init(), so that restored windows expire without delay.
@@ -148,6 +145,18 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
                 raw,
                 value == null && format.hasHeaders ? withHeaders(origin, headers) : origin);
         written(headers);
+    }
+
+    byte @Nullable [] encode(@Nullable V value, Headers headers) {
+        return value == null
+                ? null
+                : format.encode(serialize(format.valueOf(value), headers), format.timestampOf(value), headers);
+    }
+
+    /** Notes and logs a write that went to the byte store without a cache. */
+    void writtenBelow(R address, byte @Nullable [] raw, Headers headers) {
+        written(headers);
+        logUpdate(address, raw, headers);
     }
 
     private static @Nullable RecordContext withHeaders(@Nullable RecordContext record, Headers headers) {

@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -37,11 +38,12 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
 
     private final Queue<Bytes> evicted = new ConcurrentLinkedQueue<>();
 
+    /** The changelog needs each eviction in its place among the writes. */
+    private final boolean evicts;
+
     TypedKeyValueStore(KeyValueStore<Bytes, byte[]> inner, StoreOptions options) {
         super(inner, options);
-        if (inner instanceof ByteKeyValueStore builtIn) {
-            builtIn.onEviction(key -> evicted.add(key));
-        }
+        evicts = inner instanceof ByteKeyValueStore builtIn && builtIn.reportEvictions(evicted::add);
     }
 
     /** Logs evictions with the next write, because a query thread can cause them and must not send. */
@@ -97,20 +99,48 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         long began = meters.start();
         Headers headers = headersFor(value);
         Bytes raw = rawKey(key, headers);
-        V old = decode(lookUpBytes(raw));
-        if (old == null) {
+        V old = cached() ? decode(lookUpBytes(raw)) : putIfAbsentBelow(raw, value, headers);
+        if (old == null && cached()) {
             update(raw, raw, value, headers);
         }
         meters.stop("put-if-absent", began);
         return old;
     }
 
+    /** A custom byte store may do this in one step. The same holds for {@code putAll} and {@code delete}. */
+    private @Nullable V putIfAbsentBelow(Bytes key, @Nullable V value, Headers headers) {
+        byte[] raw = encode(value, headers);
+        byte[] old = inner.putIfAbsent(key, format.convert(raw, stored));
+        if (old == null) {
+            writtenBelow(key, raw, headers);
+        }
+        return decode(fromInner(old));
+    }
+
     @Override
     public void putAll(List<KeyValue<K, V>> entries) {
         long began = meters.start();
         entries.forEach(entry -> Objects.requireNonNull(entry.key, "key cannot be null"));
-        entries.forEach(entry -> put(entry.key, entry.value));
+        if (cached() || evicts) {
+            entries.forEach(entry -> put(entry.key, entry.value));
+        } else {
+            putAllBelow(entries);
+        }
         meters.stop("put-all", began);
+    }
+
+    private void putAllBelow(List<KeyValue<K, V>> entries) {
+        List<KeyValue<Bytes, byte[]>> converted = new ArrayList<>();
+        List<Runnable> logs = new ArrayList<>();
+        for (KeyValue<K, V> entry : entries) {
+            Headers headers = headersFor(entry.value);
+            Bytes key = rawKey(entry.key, headers);
+            byte[] raw = encode(entry.value, headers);
+            converted.add(KeyValue.pair(key, format.convert(raw, stored)));
+            logs.add(() -> writtenBelow(key, raw, headers));
+        }
+        inner.putAll(converted);
+        logs.forEach(Runnable::run);
     }
 
     @Override
@@ -118,8 +148,15 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         long began = meters.start();
         Headers headers = headersFor(null);
         Bytes raw = rawKey(key, headers);
-        V old = decode(lookUpBytes(raw));
-        update(raw, raw, null, headers);
+        V old;
+        if (cached()) {
+            old = decode(lookUpBytes(raw));
+            update(raw, raw, null, headers);
+        } else {
+            byte[] deleted = inner.delete(raw);
+            writtenBelow(raw, null, headers);
+            old = decode(fromInner(deleted));
+        }
         meters.stop("delete", began);
         return old;
     }

@@ -286,16 +286,22 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     }
 
     @Override
+    public boolean hasCustomBytes() {
+        return !(inner instanceof ByteStore);
+    }
+
+    @Override
     public void beginTransactions() {
-        if (inner instanceof ByteStore builtIn && builtIn.canBeTransactional()) {
+        if (inner instanceof ByteStore builtIn && !builtIn.evicts()) {
             position.commit();
             builtIn.setTransactional(true);
         }
     }
 
+    /** In a store that evicts, a waiting write could not push another entry out. */
     @Override
     public boolean canBeTransactional() {
-        return inner instanceof ByteStore builtIn && builtIn.canBeTransactional();
+        return inner instanceof ByteStore builtIn && !builtIn.evicts();
     }
 
     private boolean isTransactional() {

@@ -341,6 +341,15 @@ public final class Task {
         commit(context.foreign, changelogOffsets);
     }
 
+    /** Flushes the stores of the application, also those below a built-in one. Only they can tell in a test. */
+    public void flushCustomStores() {
+        context.stores.forEach((name, store) -> {
+            if (!(store instanceof BuiltInStore own) || own.hasCustomBytes()) {
+                store.commit(Map.of());
+            }
+        });
+    }
+
     private void commit(Map<String, StateStore> stores, Map<TopicPartition, Long> changelogOffsets) {
         stores.forEach((name, store) -> {
             Map<TopicPartition, Long> own = new HashMap<>(changelogOffsets);

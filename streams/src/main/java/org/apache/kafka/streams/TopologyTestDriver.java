@@ -63,6 +63,7 @@ public class TopologyTestDriver implements Closeable {
     private final Subtopology local;
     private final Subtopology global;
     private final Task task;
+    private boolean closed;
     private final Task globalTask;
     private final IdleInputs idleInputs;
     private final Set<String> addedStores;
@@ -102,6 +103,7 @@ public class TopologyTestDriver implements Closeable {
             globalTask.start();
             task.openStores();
             task.start();
+            task.flushCustomStores();
         } catch (RuntimeException e) {
             release();
             throw e;
@@ -225,6 +227,7 @@ public class TopologyTestDriver implements Closeable {
                 while (!idleInputs.mustWait(host.now) && task.process()) {
                     task.punctuateStreamTime();
                     task.emptyCaches();
+                    task.flushCustomStores();
                     collect();
                 }
                 // The driver never restarts, so what operators owe to a commit can wait until no record is on its way.
@@ -325,7 +328,14 @@ public class TopologyTestDriver implements Closeable {
 
     @Override
     public void close() {
-        release();
+        try {
+            if (!closed) {
+                closed = true;
+                task.flushCustomStores();
+            }
+        } finally {
+            release();
+        }
     }
 
     private void release() {

@@ -64,6 +64,11 @@ class OracleTest {
     }
 
     @Test
+    void storesOfTheApplicationGetKafkasCalls(@TempDir Path directory) throws Exception {
+        compare(StoreCallsScenario.class, IntStream.range(0, StoreCallsScenario.SEEDS), directory);
+    }
+
+    @Test
     void theTestDriverBehavesAsKafkas(@TempDir Path directory) throws Exception {
         compare(DriverScenario.class, IntStream.of(0, 1000), directory);
     }
