@@ -1,6 +1,7 @@
 package io.ottla.multinode.faults;
 
 import io.ottla.multinode.connect.PipelineLoad;
+import io.ottla.multinode.streams.WordCountLoad;
 import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.QueueWorkload;
 import io.ottla.multinode.workload.Workload;
@@ -13,6 +14,7 @@ enum Loads {
             Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage))),
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage))),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap())),
+    STREAMS((stage, topic) -> new WordCountLoad(topic, stage.bootstrap())),
     PIPELINE((stage, topic) -> new PipelineLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap()));
 
     private static final int RECORDS_PER_SECOND = 200;

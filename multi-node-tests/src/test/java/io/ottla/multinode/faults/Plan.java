@@ -33,6 +33,9 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
             "kill@controller",
             "kill,roll,pause,cut-off,kill@controller,hang-data,replace-disk,cut-pair,pause-all,kill-all");
 
+    /** None of them loses an acknowledged record. */
+    private static final String ACTS_ON_STREAMS = "kill,kill@controller,pause,cut-off,hang-data,kill-all";
+
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */
@@ -45,7 +48,7 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
         }
     }
 
-    /** Reads the properties that {@code make faults} sets. Without any, a last chapter has a tiered topic and a queue. */
+    /** Reads the properties that {@code make faults} sets. Without any, further chapters have a tiered topic and a queue, and in the long form Streams. */
     static Plan of(Properties given) {
         long seed = Long.parseLong(given.getProperty("ottla.seed", String.valueOf(Form.of(1L, System.nanoTime()))));
         Optional<String> acts = Optional.ofNullable(given.getProperty("ottla.acts"));
@@ -70,6 +73,13 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
         if (acts.isEmpty() && count.isEmpty() && loads.isEmpty()) {
             chapters.add(new Chapter(
                     List.of(Loads.TIERED, Loads.QUEUE), named(ACTS_ON_PARTS, count, rounds.size() + 1, seed)));
+            if (Form.of(false, true)) {
+                int next = chapters.stream()
+                                .mapToInt(chapter -> chapter.rounds().size())
+                                .sum()
+                        + 1;
+                chapters.add(new Chapter(List.of(Loads.STREAMS), named(ACTS_ON_STREAMS, count, next, seed)));
+            }
         }
         String command = "make faults SEED=" + seed + " NODES=" + nodes + Form.of(" LONG=false", "")
                 + count.map(" ROUNDS=%d"::formatted).orElse("")

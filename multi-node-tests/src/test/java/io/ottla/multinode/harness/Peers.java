@@ -113,8 +113,13 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
 
     @Override
     public void afterEach(ExtensionContext context) {
+        end(failed);
+    }
+
+    /** Kills the programs. For an owner that is no test class. */
+    public void end(boolean keepFolders) {
         running.stream().filter(PeerProcess::isAlive).forEach(PeerProcess::kill9);
-        if (!failed) {
+        if (!keepFolders) {
             folders.stream().filter(Files::exists).forEach(Folders::delete);
         }
         running.clear();

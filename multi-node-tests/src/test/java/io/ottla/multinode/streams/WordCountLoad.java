@@ -1,0 +1,96 @@
+package io.ottla.multinode.streams;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.PeerProcess;
+import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.workload.CommittedReader;
+import io.ottla.multinode.workload.Load;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/**
+ * A word count on Ottla's library, exactly once and with transactional stores. Its process is killed before each fault, and goes on
+ * with its files. Every count of every word must come once and in order.
+ */
+public final class WordCountLoad implements Load {
+    private static final int UNCOUNTED_MAX = 50;
+
+    private final Peers peers = new Peers();
+    private final AtomicLong counted = new AtomicLong();
+    private final String bootstrap;
+    private final String counts;
+    private final PeerProcess instance;
+    private final LineWriter lines;
+    private final CommittedReader reader;
+    private volatile boolean running = true;
+    private boolean passed;
+
+    /** Creates the topics, and starts the application. The topic has its lines. */
+    public WordCountLoad(String topic, String bootstrap) {
+        this.bootstrap = bootstrap;
+        counts = topic + "-counts";
+        for (String name : List.of(topic, counts)) {
+            JavaClients.createTopic(
+                    bootstrap, new NewTopic(name, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+        }
+        Path dir = peers.folder(topic);
+        instance = peers.startOnOttlaStreams(
+                dir,
+                "WordCount.java",
+                bootstrap,
+                dir.resolve("state").toString(),
+                topic,
+                counts,
+                "application.id=" + topic,
+                "num.stream.threads=1",
+                "request.timeout.ms=5000",
+                "enable.transactional.statestores=true");
+        Semaphore room = new Semaphore(UNCOUNTED_MAX);
+        lines = LineWriter.start(bootstrap, topic, room, 1);
+        reader = CommittedReader.start(bootstrap, counts, count -> {
+            counted.incrementAndGet();
+            room.release();
+        });
+    }
+
+    @Override
+    public Map<Client, Long> progress() {
+        synchronized (instance) {
+            assertThat(!running || instance.isAlive())
+                    .as("the word count has not given up")
+                    .isTrue();
+        }
+        return Map.of(new Client(Work.TRANSACTIONS, "the word count in " + counts), counted.get() / UNCOUNTED_MAX);
+    }
+
+    @Override
+    public void beforeFault() {
+        synchronized (instance) {
+            instance.kill9();
+            instance.restart();
+        }
+    }
+
+    @Override
+    public void finish() {
+        Map<String, Integer> written = lines.finish();
+        reader.awaitTotal(StreamsIT.total(written));
+        running = false;
+        instance.terminate();
+        assertThat(StreamsIT.byWord(reader.finish(JavaClients.ends(bootstrap, counts))))
+                .isEqualTo(StreamsIT.oneByOne(written));
+        passed = true;
+    }
+
+    @Override
+    public void close() {
+        running = false;
+        peers.end(!passed);
+    }
+}
