@@ -19,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
@@ -89,19 +90,38 @@ class ApplicationResetTest {
     }
 
     @Test
-    void sparesTheTopicsOfAnApplicationWithALongerIdAndThoseThatAreNamed() {
-        fill("shop-in", "shop-a-changelog", "shop-b-changelog", "shop-eu-a-changelog", "shopping-a-changelog");
+    void deletesNoTopicWhoseNameFitsAnotherApplicationUnlessTold() {
+        fill("shop-in", "shop-a-changelog", "shop-eu-a-changelog", "shop-eu-b-changelog", "shopping-a-changelog");
         commit("shop", "shop-in");
         commit("shop-eu", "shop-in");
         commit("audit", "shop-a-changelog");
 
         assertThat(operator.run(2, "streams reset shop --keep shop-c-changelog"))
                 .contains("no internal topic of shop");
-        assertThat(operator.run(0, "streams reset shop --keep shop-b-changelog --to-offset 1 --execute --yes"))
-                .contains("shop-in 0 0 1", "may belong to shop-eu: shop-eu-a-changelog", "The group audit also reads");
+        assertThat(operator.run(1, "streams reset shop-eu --execute --yes"))
+                .contains("may belong to shop: shop-eu-a-changelog, shop-eu-b-changelog");
+        assertThat(operator.run(1, "streams reset shop --keep shop-eu-a-changelog --execute --yes"))
+                .contains("may belong to shop-eu: shop-eu-b-changelog.");
+        assertThat(
+                        operator.run(
+                                0,
+                                "streams reset shop --keep shop-eu-a-changelog --delete shop-eu-b-changelog --to-offset 1 --execute --yes"))
+                .contains("shop-in 0 0 1", "The group audit also reads");
 
-        await().until(() -> !topics().contains("shop-a-changelog"));
-        assertThat(topics()).contains("shop-in", "shop-b-changelog", "shop-eu-a-changelog", "shopping-a-changelog");
+        await().untilAsserted(() -> assertThat(topics().stream().filter(topic -> topic.startsWith("shop")))
+                .containsExactlyInAnyOrder("shop-in", "shop-eu-a-changelog", "shopping-a-changelog"));
+    }
+
+    @Test
+    void resetsAnInputWhoseNameLooksInternal() {
+        fill("orders-db-changelog", "orders-own-repartition");
+        commit("orders", "orders-db-changelog");
+        commit("orders", "orders-own-repartition");
+
+        assertThat(operator.run(0, "streams reset orders --keep orders-own-repartition --to-latest --execute --yes"))
+                .contains("orders-db-changelog 0 0 2", "orders-own-repartition 0 0 0");
+
+        assertThat(topics()).contains("orders-db-changelog", "orders-own-repartition");
     }
 
     @Test
@@ -111,14 +131,15 @@ class ApplicationResetTest {
 
     private KafkaStreams counting(String id, String protocol, List<Long> counts) {
         StreamsBuilder builder = new StreamsBuilder();
-        builder.stream(id + "-in").to(id + "-through");
+        // The optimizer makes the input the changelog of this table.
+        builder.table(id + "-in", Materialized.as("rows")).toStream().to(id + "-through");
         builder.stream(id + "-through")
                 .groupBy((key, value) -> value)
                 .count(Materialized.as("counts"))
                 .toStream()
                 .foreach((word, count) -> counts.add(count));
         return new KafkaStreams(
-                builder.build(),
+                builder.build(Utils.mkProperties(Map.of("topology.optimization", "all"))),
                 new StreamsConfig(Map.of(
                         "bootstrap.servers",
                         cluster.bootstrapServers(),
@@ -126,6 +147,8 @@ class ApplicationResetTest {
                         id,
                         "group.protocol",
                         protocol,
+                        "topology.optimization",
+                        "all",
                         "state.dir",
                         folder.toString(),
                         "statestore.cache.max.bytes",
@@ -143,7 +166,7 @@ class ApplicationResetTest {
                         .toList())
                 .all());
         try (var producer = new KafkaProducer<>(connection(), new StringSerializer(), new StringSerializer())) {
-            List.of("word", "word").forEach(word -> producer.send(new ProducerRecord<>(topics[0], word)));
+            List.of("a", "b").forEach(key -> producer.send(new ProducerRecord<>(topics[0], key, "word")));
         }
     }
 

@@ -2,9 +2,11 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -16,7 +18,10 @@ import org.apache.kafka.streams.processor.StateRestoreListener;
 import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.StateQueryRequest;
+import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
+import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
+import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TransactionalStateTest extends OnCluster {
     private static final int KEYS = 2_000;
 
-    /** Shorter than the transaction's timeout, and longer than a test. */
+    /** Longer than a test. */
     private static final int NEVER_MS = 600_000;
 
     @BeforeEach
@@ -85,6 +90,39 @@ class TransactionalStateTest extends OnCluster {
 
         // Each write takes more than 100 bytes.
         await(() -> committed(id) >= KEYS - 100);
+    }
+
+    @Test
+    void aCustomStoreWithAFullTransactionIsFlushed() {
+        commitSeldom();
+        settings.put("statestore.uncommitted.max.bytes", 10);
+        AtomicLong waiting = new AtomicLong();
+        AtomicLong mostWaiting = new AtomicLong();
+        var supplier = (KeyValueBytesStoreSupplier) wrap(
+                KeyValueBytesStoreSupplier.class, Stores.inMemoryKeyValueStore("store"), "get", (real, none) -> {
+                    Object store = ((KeyValueBytesStoreSupplier) real).get();
+                    store = wrap(
+                            KeyValueStore.class,
+                            store,
+                            "approximateNumUncommittedBytes",
+                            (same, arguments) -> waiting.get());
+                    store = wrap(KeyValueStore.class, store, "put", (same, arguments) -> {
+                        mostWaiting.accumulateAndGet(waiting.incrementAndGet(), Math::max);
+                        return null;
+                    });
+                    return wrap(KeyValueStore.class, store, "commit", (same, arguments) -> {
+                        waiting.set(0);
+                        return null;
+                    });
+                });
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(id).groupByKey().count(Materialized.as(supplier));
+        write(Arrays.copyOf(keys(), 110));
+
+        start(builder);
+
+        await(() -> committed(id) == 110);
+        assertThat(mostWaiting).hasValue(11);
     }
 
     @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A word count runs on Ottla's library under OpenTelemetry's Java agent, which prints its spans. */
-@Tag("system")
+@Tag("long")
 @Tag("part:streams")
 class StreamsTracesIT {
     private static final String HEADER = "traceparent";

@@ -1,9 +1,13 @@
 package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -25,6 +29,7 @@ abstract class SegmentedStore extends ByteStore {
     record Slot(Bytes key, long time, long second) {}
 
     private static final long ENTRY_OVERHEAD_BYTES = 96;
+    private static final int MAX_SORTED_KEYS = 50_000;
     /** The counter that records the segment length of the entries. */
     private static final long SEGMENT_LENGTH = -100;
 
@@ -152,7 +157,9 @@ abstract class SegmentedStore extends ByteStore {
             segments.add(segment);
             byte[] encoded = OrderedKeys.encode(segment, key, time, second);
             data.put(encoded, value);
-            if (value != null) {
+            if (value == null) {
+                index.deleted(segment, encoded);
+            } else {
                 index.written(segment, encoded);
             }
         } else if (value != null) {
@@ -204,23 +211,50 @@ abstract class SegmentedStore extends ByteStore {
     /** The same entries by time. As in Kafka, sessions with the same end come by start on disk, and by key in memory. */
     KeyValueIterator<Slot, byte[]> slotsByTime(
             @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long timeFrom, long to, boolean reverse) {
-        // A segment in memory has one time, and the entries of one key sort by time.
-        if (!persistent() || (keyFrom != null && keyFrom.equals(keyTo))) {
+        if (!persistent() || (keyFrom != null && keyTo != null && keyFrom.compareTo(keyTo) >= 0)) {
+            // A segment in memory has one time, and the entries of one key sort by time.
             return slots(keyFrom, keyTo, timeFrom, to, reverse);
         }
         long from = Math.max(0, timeFrom);
-        KeyValueIterator<byte[], byte[]> keys = Cursor.concat(segmentsOf(from, to, reverse), segment -> {
-            long first = segment * segmentMs;
-            return index.keys(segment, Math.max(from, first), first + Math.min(to - first, segmentMs - 1), reverse);
-        });
         SortedBytes source = readable();
+        KeyValueIterator<byte[], byte[]> keys = Cursor.concat(segmentsOf(from, to, reverse), segment -> {
+            long first = Math.max(from, segment * segmentMs);
+            long last = segment * segmentMs + Math.min(to - segment * segmentMs, segmentMs - 1);
+            return fewKeysByTime(source, segment, keyFrom, keyTo, reverse)
+                    .orElseGet(() -> index.keys(segment, first, last, reverse));
+        });
         return Cursor.map(keys, (key, unused) -> {
             Slot slot = slotOf(key);
-            boolean wanted = (keyFrom == null || slot.key().compareTo(keyFrom) >= 0)
+            boolean wanted = slot.time() >= from
+                    && slot.time() <= to
+                    && (keyFrom == null || slot.key().compareTo(keyFrom) >= 0)
                     && (keyTo == null || slot.key().compareTo(keyTo) <= 0);
             byte[] value = wanted ? source.get(key) : null;
             return value == null ? null : KeyValue.pair(slot, value);
         });
+    }
+
+    /** Sorts a narrow range of keys on the heap, because the index would pass all other keys. Empty if the range is wide. */
+    private static Optional<KeyValueIterator<byte[], byte[]>> fewKeysByTime(
+            SortedBytes source, long segment, @Nullable Bytes keyFrom, @Nullable Bytes keyTo, boolean reverse) {
+        if (keyFrom == null && keyTo == null) {
+            return Optional.empty();
+        }
+        byte[] start = keyFrom == null ? OrderedKeys.bytesOf(segment) : OrderedKeys.encode(segment, keyFrom);
+        byte[] end = keyTo == null ? OrderedKeys.bytesOf(segment) : OrderedKeys.encode(segment, keyTo);
+        List<KeyValue<byte[], byte[]>> keys = new ArrayList<>();
+        try (var entries = source.scan(start, OrderedKeys.afterPrefix(end), reverse)) {
+            while (entries.hasNext() && keys.size() < MAX_SORTED_KEYS) {
+                byte[] key = entries.next().key;
+                keys.add(KeyValue.pair(key, key));
+            }
+            if (entries.hasNext()) {
+                return Optional.empty();
+            }
+        }
+        keys.sort(Comparator.comparingLong(
+                entry -> (reverse ? -1 : 1) * OrderedKeys.longFromEnd(entry.key, 2 * Long.BYTES)));
+        return Optional.of(Cursor.of(keys.iterator()));
     }
 
     private Iterator<Long> segmentsOf(long from, long to, boolean reverse) {

@@ -2,7 +2,9 @@ package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -25,7 +27,12 @@ final class TimeIndex {
     /** As long as a timestamp, so that a {@link FormatUpgrade} can take it for a value. */
     private static final byte[] VALUE = new byte[Long.BYTES];
 
-    private final NavigableSet<Long> segments = new TreeSet<>();
+    /** The segments whose writes are indexed. */
+    private final NavigableSet<Long> followed = new TreeSet<>();
+
+    /** Those of them whose earlier entries are indexed too. */
+    private final Set<Long> complete = new HashSet<>();
+
     private final SortedBytes entries;
     private final SortedBytes files;
     private final boolean sessions;
@@ -38,7 +45,8 @@ final class TimeIndex {
     }
 
     synchronized void clear() {
-        segments.clear();
+        followed.clear();
+        complete.clear();
         byte[] from = {PREFIX};
         byte[] until = {PREFIX + 1};
         try (var left = files.scan(from, until, false)) {
@@ -50,36 +58,54 @@ final class TimeIndex {
 
     /** Call after an entry is written. */
     synchronized void written(long segment, byte[] key) {
-        if (segments.contains(segment)) {
+        if (followed.contains(segment)) {
             add(key);
         }
     }
 
-    /** Runs writes that reach the files as one batch. No segment is indexed meanwhile. */
+    /**
+     * Call after an entry is deleted. A session is deleted whenever it grows. A window stays listed, because a query may read past the
+     * transaction that has deleted it.
+     */
+    synchronized void deleted(long segment, byte[] key) {
+        if (sessions && followed.contains(segment)) {
+            files.put(indexKey(key), null);
+        }
+    }
+
+    /** Runs writes that reach the files as one batch. The indexing of a segment neither begins nor ends meanwhile. */
     synchronized void exclusively(Runnable batch) {
         batch.run();
     }
 
     /** Forgets the segments before this one, which begins at this time. */
     synchronized void expire(long segment, long time) {
-        if (!segments.headSet(segment).isEmpty()) {
-            segments.headSet(segment).clear();
+        Set<Long> expired = followed.headSet(segment);
+        if (!expired.isEmpty()) {
+            complete.removeAll(expired);
+            expired.clear();
             files.deleteRange(startOf(0), startOf(time));
         }
     }
 
     /** The keys of a segment's entries between two of its times, both included. */
     KeyValueIterator<byte[], byte[]> keys(long segment, long from, long to, boolean reverse) {
-        index(segment);
+        if (!follow(segment)) {
+            index(segment);
+        }
         return Cursor.map(
                 files.scan(startOf(from), OrderedKeys.afterPrefix(startOf(to)), reverse),
                 (key, unused) -> KeyValue.pair(Arrays.copyOfRange(key, HEAD_BYTES, key.length), unused));
     }
 
-    private synchronized void index(long segment) {
-        if (segments.contains(segment)) {
-            return;
-        }
+    /** Returns whether the segment is complete. */
+    private synchronized boolean follow(long segment) {
+        followed.add(segment);
+        return complete.contains(segment);
+    }
+
+    /** Holds no lock of its own while it reads, so that a query does not stop the task. */
+    private void index(long segment) {
         byte[] prefix = OrderedKeys.bytesOf(segment);
         byte[] until = OrderedKeys.afterPrefix(prefix);
         // Entries only move down, so none is missed in this order. Queries still see those that a transaction has
@@ -88,16 +114,24 @@ final class TimeIndex {
         try (var all = files.scan(prefix, until, false)) {
             all.forEachRemaining(entry -> add(entry.key));
         }
-        segments.add(segment);
+        synchronized (this) {
+            if (followed.contains(segment)) {
+                complete.add(segment);
+            }
+        }
     }
 
     private void add(byte[] key) {
-        ByteBuffer indexed = ByteBuffer.allocate(HEAD_BYTES + key.length)
+        files.put(indexKey(key), VALUE);
+    }
+
+    private byte[] indexKey(byte[] key) {
+        return ByteBuffer.allocate(HEAD_BYTES + key.length)
                 .put(PREFIX)
                 .putLong(OrderedKeys.longFromEnd(key, 2 * Long.BYTES))
                 .putLong(sessions ? OrderedKeys.longFromEnd(key, Long.BYTES) : 0)
-                .put(key);
-        files.put(indexed.array(), VALUE);
+                .put(key)
+                .array();
     }
 
     private static byte[] startOf(long time) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -33,10 +34,22 @@ public final class ApplicationReset {
     /**
      * What a reset does.
      *
-     * @param denials why the caller may not do all of it
+     * @param obstacles why it cannot be done yet
      */
     public record Plan(
-            List<GroupReset.Change> offsets, List<String> deletedTopics, List<String> warnings, List<String> denials) {}
+            List<GroupReset.Change> offsets,
+            List<String> deletedTopics,
+            List<String> warnings,
+            List<String> obstacles) {}
+
+    /**
+     * What the operator says about topics.
+     *
+     * @param intermediate inputs that the application writes itself; their records are skipped
+     * @param kept topics that are not internal although their names say so
+     * @param deleted internal topics whose names also fit another application
+     */
+    public record Choices(Set<String> intermediate, Set<String> kept, Set<String> deleted) {}
 
     /** {@code offsets} is of the application's group, which exists. */
     public ApplicationReset(Admin admin, GroupReset offsets) {
@@ -45,69 +58,78 @@ public final class ApplicationReset {
         this.application = offsets.group().orElseThrow();
     }
 
-    /**
-     * The plan.
-     *
-     * @param intermediate inputs that the application writes itself; their records are skipped
-     * @param kept topics that stay although they seem internal
-     */
-    public Plan plan(ResetTarget target, Set<String> intermediate, Set<String> kept) {
-        List<String> warnings = new ArrayList<>();
-        Set<String> internal = internalTopics(warnings);
-        Set<String> inputs = new TreeSet<>(offsets.topics());
+    /** The plan that moves the inputs to this target. */
+    public Plan plan(ResetTarget target, Choices choices) {
+        Set<String> internal = internalTopics();
+        requireAmong(internal, choices.kept(), "internal topic");
+        internal.removeAll(choices.kept());
+        requireAmong(internal, choices.deleted(), "internal topic");
+        Set<String> inputs = readTopics();
         inputs.removeAll(internal);
-        requireAmong(inputs, intermediate, "input");
-        requireAmong(internal, kept, "internal topic");
-        inputs.removeAll(intermediate);
-        internal.removeAll(kept);
+        requireAmong(inputs, choices.intermediate(), "input");
+        inputs.removeAll(choices.intermediate());
 
         List<GroupReset.Change> changes = new ArrayList<>();
-        List<String> denials = new ArrayList<>();
+        List<String> obstacles = doubts(internal, choices.deleted());
         for (GroupReset.Plan part : List.of(
                 offsets.plan(partitionsOf(describe(inputs)), target, false),
-                offsets.plan(partitionsOf(describe(intermediate)), new ResetTarget.Latest(), false))) {
+                offsets.plan(partitionsOf(describe(choices.intermediate())), new ResetTarget.Latest(), false))) {
             changes.addAll(part.changes());
-            part.denial().ifPresent(denials::add);
+            part.denial().ifPresent(obstacles::add);
         }
-        Collection<TopicDescription> deleted = describe(internal);
-        denialOfDeletion(deleted).ifPresent(denials::add);
-        warnings.addAll(otherReaders(deleted));
+        List<TopicDescription> deleted = describe(internal);
+        denialOfDeletion(deleted).ifPresent(obstacles::add);
+        return new Plan(changes, List.copyOf(internal), warnings(deleted), obstacles);
+    }
+
+    private List<String> warnings(List<TopicDescription> deleted) {
+        List<String> warnings = new ArrayList<>(otherReaders(deleted));
         if (!Visibility.ofAllTopics(admin)) {
-            warnings.add("ACLs may hide topics from you. Those are not reset.");
+            warnings.add(
+                    "ACLs may hide topics and applications from you. Check that the list has all of yours, and no others.");
         }
         warnings.add("Records that the application has written to its outputs stay, and are written again.");
         warnings.add("Delete the local state of every instance before it starts, with cleanUp() or in its state.dir.");
-        return new Plan(changes, List.copyOf(internal), warnings, denials);
+        return warnings;
+    }
+
+    private Set<String> readTopics() {
+        return offsets.positions().offsets().keySet().stream()
+                .map(TopicPartition::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** A streams group knows its topics. For a classic one, their names tell. */
-    private Set<String> internalTopics(List<String> warnings) {
+    private Set<String> internalTopics() {
         Set<String> topics =
                 new TreeSet<>(KafkaResults.result(admin.listTopics().names()));
         if (application.type() == GroupType.STREAMS) {
-            StreamsTopics own = StreamsTopics.of(admin, application);
-            // An optimized table has its input as its changelog.
-            topics.removeIf(
-                    topic -> !own.internal().contains(topic) || own.sources().contains(topic));
+            topics.retainAll(StreamsTopics.of(admin, application).internal());
             return topics;
         }
-        topics.removeIf(topic -> !isNamedFor(application.id(), topic));
+        // No application commits offsets in its own changelogs, so such a topic is an input.
+        Set<String> read = readTopics();
+        topics.removeIf(topic ->
+                !isNamedFor(application.id(), topic) || (topic.endsWith("-changelog") && read.contains(topic)));
+        return topics;
+    }
+
+    /** A sentence for each other group whose id also fits the names of topics about which the operator has said nothing. */
+    private List<String> doubts(Set<String> internal, Set<String> confirmed) {
+        List<String> doubts = new ArrayList<>();
+        if (application.type() == GroupType.STREAMS) {
+            return doubts;
+        }
         for (GroupListing other : KafkaResults.result(admin.listGroups().all())) {
-            if (other.groupId().length() > application.id().length()) {
-                List<String> theirs = topics.stream()
-                        .filter(topic -> isNamedFor(other.groupId(), topic))
-                        .toList();
-                if (topics.removeAll(Set.copyOf(theirs))) {
-                    warnings.add("These topics stay, because they may belong to " + other.groupId() + ": "
-                            + String.join(", ", theirs) + ".");
-                }
+            List<String> shared = internal.stream()
+                    .filter(topic -> isNamedFor(other.groupId(), topic) && !confirmed.contains(topic))
+                    .toList();
+            if (!shared.isEmpty() && !other.groupId().equals(application.id())) {
+                doubts.add("These topics may belong to " + other.groupId() + ": " + String.join(", ", shared)
+                        + ". Name each with --keep or --delete.");
             }
         }
-        if (!Visibility.ofCluster(admin)) {
-            warnings.add("ACLs may hide an application whose id begins with " + application.id()
-                    + ". Check that all deleted topics are yours.");
-        }
-        return topics;
+        return doubts;
     }
 
     private static boolean isNamedFor(String id, String topic) {

@@ -23,6 +23,8 @@ public record StreamsTopics(Set<String> sources, Set<String> internal) {
                 topics.internal.addAll(part.repartitionSourceTopics().keySet());
                 topics.internal.addAll(part.stateChangelogTopics().keySet());
             });
+            // An optimized table has its input as its changelog.
+            topics.internal.removeAll(topics.sources);
         }
         return topics;
     }

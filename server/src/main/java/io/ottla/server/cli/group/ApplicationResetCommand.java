@@ -58,8 +58,17 @@ public final class ApplicationResetCommand implements Callable<Integer> {
             description = "An input that the application writes itself. Its records are skipped. May be repeated.")
     private Set<String> intermediate = Set.of();
 
-    @Option(names = "--keep", paramLabel = "TOPIC", description = "Do not delete this topic. May be repeated.")
+    @Option(
+            names = "--keep",
+            paramLabel = "TOPIC",
+            description = "A topic that is not internal although its name says so. May be repeated.")
     private Set<String> kept = Set.of();
+
+    @Option(
+            names = "--delete",
+            paramLabel = "TOPIC",
+            description = "An internal topic whose name also fits another application. May be repeated.")
+    private Set<String> deleted = Set.of();
 
     @Option(names = "--execute", description = "Change the offsets and delete the topics.")
     private boolean execute;
@@ -79,20 +88,21 @@ public final class ApplicationResetCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             GroupReset group = new GroupReset(admin, id, false);
             requireStopped(group.group().orElseThrow(() -> Groups.unknown(cluster, id)));
-            ApplicationReset.Plan plan = new ApplicationReset(admin, group).plan(target, intermediate, kept);
+            ApplicationReset.Plan plan = new ApplicationReset(admin, group)
+                    .plan(target, new ApplicationReset.Choices(intermediate, kept, deleted));
             Outcome outcome = new Outcome(plan.offsets().stream().map(Move::of).toList(), plan.deletedTopics());
             output.print(console.out(), outcome, out -> print(out, outcome));
             if (target instanceof ResetTarget.ToTime time) {
                 console.err().println(Times.understood(time.instant()));
             }
             plan.warnings().forEach(console.err()::println);
-            plan.denials().forEach(console.err()::println);
+            plan.obstacles().forEach(console.err()::println);
             if (!execute) {
                 console.err().println("Nothing was changed; add --execute to reset the application.");
-            } else if (plan.denials().isEmpty()) {
+            } else if (plan.obstacles().isEmpty()) {
                 apply(admin, group, outcome);
             } else {
-                throw new CommandFailure("access denied; nothing was changed");
+                throw new CommandFailure("the application cannot be reset yet; nothing was changed");
             }
         }
         return 0;

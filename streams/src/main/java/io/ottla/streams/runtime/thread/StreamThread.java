@@ -277,13 +277,10 @@ final class StreamThread extends Thread {
     private void processAndCommit(List<ActiveTask> running) {
         long room = roomInTransactions(running);
         for (ActiveTask task : running) {
-            if (room < 0) {
-                commit();
-                room = roomInTransactions(running);
-            }
-            if (room < 0 || !app.mayProcess()) {
+            if (!app.mayProcess() || (room < 0 && !commit())) {
                 break;
             }
+            room = room < 0 ? roomInTransactions(running) : room;
             room += task.uncommittedBytes();
             process(task, room);
             room -= task.uncommittedBytes();
@@ -316,11 +313,12 @@ final class StreamThread extends Thread {
         }
     }
 
-    private void commit() {
+    /** Returns false if a rebalance has postponed it. */
+    private boolean commit() {
         long startMs = app.time().milliseconds();
         boolean progress = output.pending();
         if (!tasks.commit()) {
-            return;
+            return false;
         }
         meters.committed(since(startMs));
         if (progress || (phase == Phase.RUNNING && group.sinceAssignmentMs() > Settings.CHECKPOINT_MS)) {
@@ -329,7 +327,8 @@ final class StreamThread extends Thread {
         if (purges.due()) {
             tasks.purge();
         }
-        if (checkpoints.due()) {
+        // A custom store frees its transaction only when it is flushed.
+        if (checkpoints.due() || roomInTransactions(tasks.running()) < 0) {
             tasks.checkpoint();
             if (supervisor.state() == KafkaStreams.State.RUNNING) {
                 state.deleteUnusedSince(
@@ -337,6 +336,7 @@ final class StreamThread extends Thread {
                         id -> app.findPart(id).filter(Subtopology::restorable).isPresent());
             }
         }
+        return true;
     }
 
     private long since(long startMs) {
