@@ -1,0 +1,33 @@
+package io.ottla.coordinators.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.coordinators.delivery.state.DeliveryTally;
+import io.ottla.coordinators.delivery.state.Stall;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WaitingFetchesTest {
+    private static final long MINUTE_MS = 60_000;
+    private static final Optional<String> HOLDER = Optional.of("worker-1");
+
+    private final WaitingFetches fetches = new WaitingFetches(null, null);
+
+    @Test
+    void aPartitionAtItsLimitIsStalledWhenItHasFinishedNothingForAMinute() {
+        assertThat(fetches.atLimit(tally(0), HOLDER, true, 0)).isEmpty();
+        assertThat(fetches.atLimit(tally(1), HOLDER, true, MINUTE_MS)).isEmpty();
+        assertThat(fetches.atLimit(tally(1), HOLDER, true, 2 * MINUTE_MS - 1)).isEmpty();
+
+        assertThat(fetches.atLimit(tally(1), HOLDER, true, 2 * MINUTE_MS))
+                .contains(new Stall(
+                        "new records wait behind its limit of records in flight: 90 are held and 10 delayed,"
+                                + " and the oldest has offset 7 and is held by worker-1",
+                        MINUTE_MS));
+        assertThat(fetches.atLimit(tally(1), HOLDER, false, 3 * MINUTE_MS)).isEmpty();
+    }
+
+    private static DeliveryTally tally(long complete) {
+        return new DeliveryTally(7, 107 + complete, complete, 90, 0, 10, 0, 3);
+    }
+}
