@@ -2,6 +2,7 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,11 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.StateRestoreListener;
+import org.apache.kafka.streams.processor.api.ContextualProcessor;
+import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.query.StateQueryRequest;
@@ -22,6 +26,7 @@ import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +83,51 @@ class TransactionalStateTest extends OnCluster {
         await(() -> committed(id) == KEYS + 2);
         List.of("k0", "k1").forEach(key -> awaitValue(third, key, 2L));
         assertThat(restored).containsExactly(transactional ? 1L : KEYS + 1L);
+    }
+
+    /** Replayed onto the last write, the first two would leave a deletion that hides it. */
+    @Test
+    void aVersionedStoreGetsNoCommittedWriteTwice() throws Exception {
+        AtomicBoolean fails = new AtomicBoolean(true);
+        List<String> latest = new CopyOnWriteArrayList<>();
+        StreamsBuilder builder = new StreamsBuilder()
+                .addStateStore(Stores.versionedKeyValueStoreBuilder(
+                        Stores.persistentVersionedKeyValueStore("store", Duration.ofDays(1)),
+                        Serdes.String(),
+                        Serdes.String()));
+        builder.<String, String>stream(id)
+                .process(
+                        () -> new ContextualProcessor<String, String, Void, Void>() {
+                            @Override
+                            public void process(Record<String, String> record) {
+                                VersionedKeyValueStore<String, String> store =
+                                        context().getStateStore("store");
+                                if (record.key().equals("write")) {
+                                    store.put("k", "retracted", 10);
+                                    store.delete("k", 10);
+                                    store.put("k", "older", 5);
+                                } else if (fails.getAndSet(false)) {
+                                    throw new IllegalStateException("planned");
+                                } else {
+                                    latest.add(
+                                            store.get("k") == null
+                                                    ? "deleted"
+                                                    : store.get("k").value());
+                                }
+                            }
+                        },
+                        "store");
+        KafkaStreams first = start(builder);
+        write("write");
+        await(() -> committed(id) == 1);
+        write("read");
+        assertThat(failure.get()).hasRootCauseMessage("planned");
+        first.close();
+
+        start(builder);
+
+        await(() -> !latest.isEmpty());
+        assertThat(latest).containsExactly("older");
     }
 
     @Test

@@ -25,6 +25,14 @@ public interface BuiltInStore extends StateStore {
         return false;
     }
 
+    /** Names the last changelog record of the transaction that is about to be applied. */
+    default void noteLastOffset(long offset) {}
+
+    /** The last changelog record that the files are known to hold, or -1. It can lie behind the task's checkpoint. */
+    default long lastNotedOffset() {
+        return -1;
+    }
+
     /** Applies the writes that wait. Call it when the brokers have committed them. */
     default void commitTransaction() {}
 

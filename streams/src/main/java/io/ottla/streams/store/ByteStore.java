@@ -70,7 +70,7 @@ abstract class ByteStore implements StateStore {
 
     /** The layer that the calling thread's isolation level reads. */
     SortedBytes readable() {
-        return CommittedReads.active() ? base : data;
+        return transactional && CommittedReads.active() ? base : data;
     }
 
     /** Runs writes that must be readable but must not survive a crash. */
@@ -99,6 +99,14 @@ abstract class ByteStore implements StateStore {
 
     boolean isTransactional() {
         return transactional;
+    }
+
+    /** Adds the offset of the transaction's last changelog record to it, if the store must not get a record twice. */
+    void noteLastOffset(long offset) {}
+
+    /** The last offset that {@link #noteLastOffset} has recorded, or -1. */
+    long lastNotedOffset() {
+        return -1;
     }
 
     void commitTransaction() {

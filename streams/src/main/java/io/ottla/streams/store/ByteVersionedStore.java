@@ -30,6 +30,9 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
 
     private static final int PUTS_PER_SWEEP = 1024;
 
+    /** The counter with the changelog offset of the last transaction. */
+    private static final long LAST_OFFSET = -101;
+
     private final long historyMs;
     private volatile long streamTime = -1;
     private byte[] sweepFrom = new byte[0];
@@ -58,6 +61,19 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     @Override
     void restore(byte[] key, byte @Nullable [] value, long timestamp) {
         put(Bytes.wrap(key), value, timestamp);
+    }
+
+    /** A write that is replayed onto later ones can have another effect than at first. */
+    @Override
+    void noteLastOffset(long offset) {
+        if (approximateNumUncommittedBytes() > 0) {
+            saveCounter(LAST_OFFSET, offset);
+        }
+    }
+
+    @Override
+    long lastNotedOffset() {
+        return counter(LAST_OFFSET, -1);
     }
 
     private boolean expired(long timestamp) {

@@ -309,6 +309,18 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     }
 
     @Override
+    public void noteLastOffset(long offset) {
+        if (inner instanceof ByteStore builtIn) {
+            builtIn.noteLastOffset(offset);
+        }
+    }
+
+    @Override
+    public long lastNotedOffset() {
+        return inner instanceof ByteStore builtIn ? builtIn.lastNotedOffset() : -1;
+    }
+
+    @Override
     public void commitTransaction() {
         if (inner instanceof ByteStore builtIn && builtIn.isTransactional()) {
             builtIn.commitTransaction();

@@ -3,6 +3,7 @@ package io.ottla.streams.runtime.restore;
 import io.ottla.streams.metrics.MetricsRegistry;
 import io.ottla.streams.runtime.Failures;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.store.BuiltInStore;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.store.DamagedStoreException;
 import io.ottla.streams.task.Placement;
@@ -170,7 +171,9 @@ public final class LocalTask implements TaskHost {
             return 0;
         }
         if (!store.managesOffsets()) {
-            return saved.getOrDefault(changelog, 0L);
+            return Math.max(
+                    saved.getOrDefault(changelog, 0L),
+                    store instanceof BuiltInStore own ? own.lastNotedOffset() + 1 : 0);
         }
         Long last = store.committedOffset(changelog);
         return last == null ? 0 : Math.max(0, last + 1);
@@ -279,6 +282,11 @@ public final class LocalTask implements TaskHost {
     /** Notes that everything in the stores is committed. */
     public void afterCommit() {
         loggedSinceCommit = false;
+        for (TopicPartition changelog : changelogs.keySet()) {
+            if (storeOf(changelog) instanceof BuiltInStore own) {
+                own.noteLastOffset(position(changelog) - 1);
+            }
+        }
         core().afterCommit();
     }
 
