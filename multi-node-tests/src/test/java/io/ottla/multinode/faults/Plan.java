@@ -48,7 +48,7 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
         }
     }
 
-    /** Reads the properties that {@code make faults} sets. Without any, further chapters have a tiered topic and a queue, and in the long form Streams. */
+    /** Reads the properties that {@code make faults} sets. Without any, further chapters have the loads of other parts. */
     static Plan of(Properties given) {
         long seed = Long.parseLong(given.getProperty("ottla.seed", String.valueOf(Form.of(1L, System.nanoTime()))));
         Optional<String> acts = Optional.ofNullable(given.getProperty("ottla.acts"));

@@ -8,11 +8,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
@@ -29,6 +31,7 @@ import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.QueryResult;
 import org.apache.kafka.streams.state.KeyValueBytesStoreSupplier;
 import org.apache.kafka.streams.state.KeyValueStore;
+import org.apache.kafka.streams.state.ReadOnlyWindowStore;
 import org.apache.kafka.streams.state.SessionBytesStoreSupplier;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.StoreBuilder;
@@ -235,6 +238,34 @@ class CustomStoreTest {
                             PositionBound.unbounded(),
                             new QueryConfig(false));
             assertThat(answer.getResult().next()).isEqualTo(new VersionedRecord<>("v", 1, 2));
+        }
+    }
+
+    @Test
+    void aCommittedQueryReadsTheViewThatACustomStoreGives() {
+        var builtIn = Stores.inMemoryWindowStore("s", DAY, DAY, false);
+        WindowStore<Bytes, byte[]> committed = builtIn.get();
+        committed.put(Bytes.wrap(Utils.utf8("k")), Utils.utf8("committed"), 5);
+        var view = proxy(ReadOnlyWindowStore.class, (self, method, arguments) -> method.invoke(committed, arguments));
+        StateStore own = builtIn.get();
+        var supplier = proxy(
+                WindowBytesStoreSupplier.class,
+                (self, method, arguments) -> method.getName().equals("get")
+                        ? proxy(
+                                WindowStore.class,
+                                (store, call, given) ->
+                                        call.getName().equals("readOnly") ? view : call.invoke(own, given))
+                        : method.invoke(builtIn, arguments));
+        try (RunningTask task = open(Stores.windowStoreBuilder(supplier, Serdes.String(), Serdes.String()))) {
+            WindowStore<String, String> store = task.store("s");
+            store.put("k", "waiting", 5);
+            ReadOnlyWindowStore<String, String> query = store.readOnly(IsolationLevel.READ_COMMITTED);
+
+            assertThat(store.fetch("k", 5)).isEqualTo("waiting");
+            assertThat(query.fetch("k", 5)).isEqualTo("committed");
+            assertThat(RunningTask.texts(query.fetch("k", Instant.EPOCH, Instant.ofEpochMilli(9))))
+                    .containsExactly("5=committed");
+            assertThat(RunningTask.texts(query.all())).containsExactly("[k@5/86400005]=committed");
         }
     }
 }
