@@ -24,6 +24,9 @@ final class FullDiskActs {
 
     static void fillAll(Scene scene, int restarted) {
         String topic = scene.createTopic("filling", scene.shuffled(scene.nodes()), Map.of());
+        List<String> ownTopics = scene.nodes().stream()
+                .map(node -> scene.createTopic("rest-of-" + node, List.of(node), Map.of()))
+                .toList();
         // What is freed must be well above the twentieth that a full disk needs.
         long room = LEAST_ROOM_BYTES
                 + scene.nodes().stream()
@@ -39,6 +42,12 @@ final class FullDiskActs {
             for (int bytes : List.of(500_000, 20_000, 1_000)) {
                 sendUntilFull(scene, producer, new ProducerRecord<>(topic, "x".repeat(bytes)));
             }
+            // A follower may have room left for all that its full leader took.
+            for (String own : ownTopics) {
+                for (int bytes : List.of(20_000, 1_000)) {
+                    sendUntilFull(scene, producer, new ProducerRecord<>(own, "x".repeat(bytes)));
+                }
+            }
         }
         scene.nodes().forEach(node -> scene.awaitWarning(List.of(node), "full_disk"));
 
@@ -53,6 +62,7 @@ final class FullDiskActs {
         if (way > 0) {
             scene.deleteTopic(topic);
         }
+        ownTopics.forEach(scene::deleteTopic);
         scene.nodes().forEach(node -> scene.stage().disk(node).repair());
     }
 
