@@ -93,7 +93,7 @@ final class FaultRun {
         story.clear();
         tell(title);
         loads.forEach(Load::beforeFault);
-        int controller = stage.cluster().controller();
+        int controller = stage.cluster().controllerWithOrWithoutVote();
         // Every victim shall lead something, also one that rests after a stall.
         stage.cluster()
                 .electPreferredLeaders(

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.KafkaException;
@@ -174,6 +175,19 @@ public final class ClusterOfProcesses implements AutoCloseable {
                             () -> JavaClients.get(admin.describeMetadataQuorum().quorumInfo())
                                     .leaderId(),
                             node -> node > 0);
+        }
+    }
+
+    /** The same for a whole cluster whose controller may be a broker without a vote. The quorum then names a voter instead. */
+    public int controllerWithOrWithoutVote() {
+        int named = controller();
+        try (Admin admin = JavaClients.admin(bootstrap())) {
+            DescribeClusterResult cluster = admin.describeCluster();
+            boolean isBroker = JavaClients.get(cluster.nodes()).stream().anyMatch(node -> node.id() == named);
+            int shown = JavaClients.get(cluster.controller()).id();
+            boolean votes = JavaClients.get(admin.describeMetadataQuorum().quorumInfo()).voters().stream()
+                    .anyMatch(voter -> voter.replicaId() == shown);
+            return isBroker && !votes ? shown : named;
         }
     }
 
