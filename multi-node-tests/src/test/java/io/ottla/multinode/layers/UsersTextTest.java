@@ -34,7 +34,7 @@ class UsersTextTest {
             "Refusals",
             "SettingTable",
             "StateDirectory",
-            "StreamAnswer",
+            "UnsentChunks",
             "Utf8Arguments",
             "VotersFile");
 

@@ -25,14 +25,11 @@ public class StateQueryResult<R> {
         return results;
     }
 
-    /** The one answer that has a value, or else the one failure. Null if there is neither. */
+    /** The one answer that has a value, or null if none has. */
     public QueryResult<R> getOnlyPartitionResult() {
         List<QueryResult<R>> found = results.values().stream()
                 .filter(result -> result.isSuccess() && result.getResult() != null)
                 .toList();
-        if (found.isEmpty()) {
-            found = results.values().stream().filter(QueryResult::isFailure).toList();
-        }
         if (found.size() > 1) {
             throw new IllegalArgumentException("Several partitions have a result: " + results);
         }
