@@ -51,7 +51,7 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
     /** Its record has 12 MB of empty JSON objects. */
     private static final String TREE = "tenant-tree";
 
-    /** Its only record has 10 MB, which is more than a socket's buffers take. */
+    /** Its only record has 5 MB, which is more than a socket's buffer takes. */
     private static final String LARGE = "tenant-large";
 
     private static final String TYPED = "tenant-typed";
@@ -64,7 +64,7 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
         }
         JavaClients.createTopic(bootstrap, TYPED, 1, Map.of());
         write(MANY, Collections.nCopies(400, "x".repeat(900_000).getBytes(UTF_8)));
-        write(LARGE, List.of("x".repeat(10_000_000).getBytes(UTF_8)));
+        write(LARGE, List.of("x".repeat(5_000_000).getBytes(UTF_8)));
         write(GIANT, List.of("first".getBytes(UTF_8), new byte[100_000_000], "last".getBytes(UTF_8)));
         write(TREE, List.of(("[" + "{},".repeat(4_000_000) + "{}]").getBytes(UTF_8)));
     }

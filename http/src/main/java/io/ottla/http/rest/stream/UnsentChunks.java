@@ -87,7 +87,8 @@ final class UnsentChunks {
     private synchronized void count(long more) {
         bytes += more;
         if (!released) {
-            memory.set(bytes);
+            // The array of a chunk has grown by doubling.
+            memory.set(2 * bytes);
         }
     }
 
