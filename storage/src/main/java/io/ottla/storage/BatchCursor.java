@@ -170,7 +170,7 @@ public final class BatchCursor {
     }
 
     /** Whether a batch with the right checksum follows the current one. */
-    private boolean isNextIntact() throws IOException {
+    boolean isNextIntact() throws IOException {
         BatchCursor behind = new BatchCursor(channel, next, end, LOOKUP_WINDOW);
         return behind.next() && behind.crcMatches();
     }

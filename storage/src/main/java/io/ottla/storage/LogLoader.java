@@ -85,7 +85,7 @@ final class LogLoader {
         int firstToCheck = firstToCheck(segments, inventory, recoveryPoint, clean);
         Optional<Long> cleanEnd = firstToCheck < segments.size()
                 ? Optional.empty()
-                : segments.active().readTail();
+                : segments.active().readTail().filter(end -> recoveryPoint == 0 || endsAt(recoveryPoint, end));
         replay.deleteOldSnapshots(inventory.snapshots(), segments);
         LoadedLog log = cleanEnd.isPresent()
                 ? believe(segments, cleanEnd.get())
@@ -93,6 +93,11 @@ final class LogLoader {
         sealed.check(segments, replay, checkpointedStart, cut);
         inventory.deleteLostIndexes(sealed.holesFrom(checkpointedStart));
         return atOrAfter(checkpointedStart, log);
+    }
+
+    /** Whether a flush up to this end has left that recovery point, which is one less while the indexes are not forced. */
+    private static boolean endsAt(long recoveryPoint, long endOffset) {
+        return recoveryPoint == endOffset || recoveryPoint == endOffset - 1;
     }
 
     /**
@@ -165,7 +170,7 @@ final class LogLoader {
                     segments.get(index),
                     endOffset,
                     segments.nextOffset(index, Long.MAX_VALUE),
-                    new Keeping(segments, index, from, flushedTo));
+                    new Keeping(segments, index, from, flushedTo, recoveryPoint));
             if (!intact && goesOnBehind(segments, index, flushedTo)) {
                 // The later segments may be the last copies of their records (safety rule R11).
                 cut.add(base);
@@ -207,24 +212,40 @@ final class LogLoader {
         private final int index;
         private final long checkedFrom;
         private final long flushedTo;
+        private final long recoveryPoint;
 
-        Keeping(SegmentList segments, int index, long checkedFrom, long flushedTo) {
+        Keeping(SegmentList segments, int index, long checkedFrom, long flushedTo, long recoveryPoint) {
             this.segments = segments;
             this.index = index;
             this.checkedFrom = checkedFrom;
             this.flushedTo = flushedTo;
+            this.recoveryPoint = recoveryPoint;
+        }
+
+        /** No checksum covers a base offset, and no later batch contradicts the last one's. The checkpoints hold former ends of the log. */
+        @Override
+        public boolean allowsLastGap(long expected, long from, long to) {
+            long watermark = context.checkpoints().highWatermark(partition);
+            if (Math.max(recoveryPoint + 1, watermark) >= to) {
+                return true;
+            }
+            long endWithoutGap = expected + to - from;
+            boolean endedThere =
+                    watermark == endWithoutGap || (recoveryPoint > expected && endsAt(recoveryPoint, endWithoutGap));
+            // A truncation into a gap leaves an end where the next batch begins, but no clean shutdown does.
+            return !endedThere || (endWithoutGap == from && flushedTo != Long.MAX_VALUE);
         }
 
         @Override
         public void before(SegmentView whole, int position, long offset) throws IOException {
             SegmentSplit split = new SegmentSplit(whole, position, offset, segments.nextOffset(index, Long.MAX_VALUE));
             List<Long> runs = split.offsets();
-            if (offset >= flushedTo && runs.isEmpty()) {
+            if (offset >= flushedTo && runs.isEmpty() && split.hasDamagedBytes()) {
                 return;
             }
             long holesUpTo = Math.max(flushedTo, sealed.lastCut());
             List<Long> staying = runs.stream().filter(run -> run <= holesUpTo).toList();
-            long lostFrom = split.endAfter(staying.size());
+            long lostFrom = staying.isEmpty() ? offset : split.endAfter(staying.size());
             boolean isCommitted = lostFrom < flushedTo
                     || (staying.size() < runs.size()
                             && lostFrom < context.checkpoints().highWatermark(partition));

@@ -26,10 +26,15 @@ final class SegmentRecovery {
         this.producers = producers;
     }
 
-    /** Is told before a file is cut. */
+    /** Knows what the log's other files say, and is told before a file is cut. */
     interface Cuts {
         /** The file loses its bytes from this position on, where the batch of this offset was due. */
         void before(SegmentView whole, int position, long offset) throws IOException;
+
+        /** Whether the log's last batch may have the offsets {@code [from, to)}, although the one before it ends at {@code expected}. */
+        default boolean allowsLastGap(long expected, long from, long to) {
+            return true;
+        }
 
         /** The file cannot be read behind the segment's size. Throws, or replaces the file by one that ends there. */
         default void unreadable(Segment readable, long offset, ReadFailedException failure) throws IOException {
@@ -70,7 +75,7 @@ final class SegmentRecovery {
         OpenFile file = segment.log().acquire();
         try {
             BatchCursor cursor = new BatchCursor(file.channel(), 0, fileBytes, BatchCursor.SCAN_WINDOW);
-            while (cursor.next() && continues(cursor, segment.baseOffset(), nextBase) && cursor.crcMatches()) {
+            while (cursor.next() && continues(cursor, segment.baseOffset(), nextBase, cuts) && cursor.crcMatches()) {
                 takeIn(cursor, segment);
             }
         } catch (ReadFailedException failure) {
@@ -115,13 +120,16 @@ final class SegmentRecovery {
         return epoch > epochs.latest().orElse(-1) ? epochs.assign(epoch, baseOffset) : epochs;
     }
 
-    private boolean continues(BatchCursor cursor, long segmentBase, long nextBase) throws IOException {
+    private boolean continues(BatchCursor cursor, long segmentBase, long nextBase, Cuts cuts) throws IOException {
         long gap = cursor.baseOffset() - endOffset;
         return gap == 0
                 || (gap > 0
                         && cursor.lastOffset() < nextBase
                         && cursor.lastOffset() - segmentBase <= Integer.MAX_VALUE
-                        && !cursor.isContradicted(endOffset));
+                        && !cursor.isContradicted(endOffset)
+                        && (nextBase != Long.MAX_VALUE
+                                || cuts.allowsLastGap(endOffset, cursor.baseOffset(), cursor.lastOffset() + 1)
+                                || cursor.isNextIntact()));
     }
 
     private void takeIn(BatchCursor cursor, Segment segment) throws IOException {

@@ -49,6 +49,11 @@ final class SegmentSplit {
         return Objects.requireNonNull(hole.damage());
     }
 
+    /** False where only the offsets of the last batch are in doubt. */
+    boolean hasDamagedBytes() {
+        return !holes.isEmpty();
+    }
+
     /** Where the runs begin, in order. */
     List<Long> offsets() {
         return runs.stream().map(Run::offset).toList();

@@ -3,6 +3,7 @@ package io.ottla.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.LogRepair.Outcome;
+import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A recovery meets wrong bits in the active segment, which has the offsets 30 to 39 (safety rules R11, R12). */
@@ -79,6 +81,42 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         assertThat(log.view().holes()).extracting(Hole::from).containsExactly(32L);
         assertThat(directory.takeShortened(Fixture.PARTITION)).isTrue();
         assertThat(directory.strays().cutTails()).hasSize(1);
+    }
+
+    /** Bytes 0 to 7 of a batch are its base offset, which is 39 here. */
+    @ParameterizedTest
+    @CsvSource({
+        "5, 1, true, false", "7, 8, true, false", "7, 4, true, false", "1, 1, true, false",
+        "5, 1, false, false", "7, 8, false, false", "5, 1, true, true", "5, 1, false, true"
+    })
+    void aWrongOffsetOfTheLastBatchEndsTheLogBeforeIt(int at, int mask, boolean clean, boolean compacted) {
+        if (compacted) {
+            configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
+        }
+        if (clean) {
+            directory.close();
+        }
+        flip(39, at, mask);
+        disk.processGone();
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(39);
+        assertThat(directory.takeShortened(Fixture.PARTITION)).isTrue();
+        assertThat(directory.strays().cutTails()).hasSize(1);
+    }
+
+    @Test
+    void theWatermarkContradictsTheRaisedOffsetOfAnUnflushedLastBatch() {
+        Path file = file(30, SegmentFiles.LOG);
+        int flushedBytes = disk.content(file).length;
+        Fixture.appendMany(log, 1);
+        commitAll();
+        directory.checkpoint();
+        damage(file, bytes -> bytes.put(flushedBytes + 5, (byte) 1));
+        disk.processGone();
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(END);
     }
 
     @Test

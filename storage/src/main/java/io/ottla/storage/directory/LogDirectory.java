@@ -249,12 +249,13 @@ public final class LogDirectory implements AutoCloseable {
                 salvages);
         unchecked.add(partition);
         PartitionLog log = PartitionLog.open(context, opening, config, nowMs);
-        if (log.view().logEndOffset() < opening.recoveryPoint()) {
+        long onDisk = Math.max(opening.recoveryPoint(), opening.clean() ? opening.highWatermark() : 0);
+        if (log.view().logEndOffset() < onDisk) {
             LOG.error(
                     "{}: the log ends at offset {}, but was on disk up to {}",
                     folder,
                     log.view().logEndOffset(),
-                    opening.recoveryPoint());
+                    onDisk);
             shortened.add(partition);
         }
         opened(log);
