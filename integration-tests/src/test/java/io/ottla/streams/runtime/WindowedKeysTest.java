@@ -3,7 +3,7 @@ package io.ottla.streams.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.streams.runtime.topics.WindowedKeys;
+import io.ottla.streams.runtime.earlier.WindowedKeys;
 import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.task.Placement;
 import java.util.ArrayList;

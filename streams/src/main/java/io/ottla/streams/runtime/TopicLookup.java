@@ -1,4 +1,4 @@
-package io.ottla.streams.runtime.topics;
+package io.ottla.streams.runtime;
 
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -16,7 +16,8 @@ public final class TopicLookup {
         return untilFound(time, METADATA_LAG_MS, lookup, hasTopics);
     }
 
-    static <T> T untilFound(Time time, long limitMs, Supplier<T> lookup, Predicate<T> hasTopics) {
+    /** The same with another limit. */
+    public static <T> T untilFound(Time time, long limitMs, Supplier<T> lookup, Predicate<T> hasTopics) {
         T result = lookup.get();
         for (long waitedMs = 0; waitedMs < limitMs && !hasTopics.test(result); waitedMs += BACKOFF_MS) {
             time.sleep(BACKOFF_MS);

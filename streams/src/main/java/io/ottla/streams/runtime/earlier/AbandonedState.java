@@ -1,4 +1,4 @@
-package io.ottla.streams.runtime.topics;
+package io.ottla.streams.runtime.earlier;
 
 import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Notices a renamed store: a new changelog is needed, and one that the previous run wrote is no longer used. */
-record AbandonedState(Instance app, LocalState state) {
+public record AbandonedState(Instance app, LocalState state) {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
 
     /** Describes a renamed store. Warns about changelogs that fell out of use earlier, or at an unknown time. */
-    Optional<String> find(Set<String> missing, Set<String> allTopics) {
+    public Optional<String> find(Set<String> missing, Set<String> allTopics) {
         Set<String> fresh = changelogs(missing);
         Set<String> unused = changelogs(allTopics);
         unused.removeAll(app.changelogTopics());

@@ -1,7 +1,8 @@
-package io.ottla.streams.runtime.topics;
+package io.ottla.streams.runtime.earlier;
 
 import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.TopicLookup;
 import io.ottla.streams.runtime.restore.StateDirectory;
 import io.ottla.streams.task.OffsetMetadata;
 import io.ottla.streams.topology.Layout;

@@ -1,4 +1,4 @@
-package io.ottla.streams.runtime.topics;
+package io.ottla.streams.runtime.earlier;
 
 import io.ottla.streams.runtime.Instance;
 import java.util.List;

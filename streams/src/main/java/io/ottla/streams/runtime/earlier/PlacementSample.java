@@ -1,4 +1,4 @@
-package io.ottla.streams.runtime.topics;
+package io.ottla.streams.runtime.earlier;
 
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.store.TypedStoreBuilder;

@@ -1,7 +1,7 @@
 package io.ottla.streams.runtime.thread;
 
 import io.ottla.streams.runtime.Instance;
-import io.ottla.streams.runtime.topics.TopicLookup;
+import io.ottla.streams.runtime.TopicLookup;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;

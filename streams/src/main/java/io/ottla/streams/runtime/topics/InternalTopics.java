@@ -3,6 +3,8 @@ package io.ottla.streams.runtime.topics;
 import io.ottla.streams.assignment.PartitionCounts;
 import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.TopicLookup;
+import io.ottla.streams.runtime.earlier.AbandonedState;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.topology.TopologyPlan;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-/** Checks the topics of an application, creates the internal ones, and reads what earlier runs left in them. */
+/** Checks the topics of an application, and creates the internal ones. */
 @NullMarked
 package io.ottla.streams.runtime.topics;
 
