@@ -58,6 +58,8 @@ final class Overlay<S, R> {
 
     synchronized void put(R address, byte @Nullable [] value) {
         if (staging) {
+            // The store gets them in the order of their last change.
+            staged.remove(address);
             staged.put(address, Optional.ofNullable(value));
             writer.put(index, address, value == null ? DELETED : Arrays.copyOf(value, value.length + 1));
         } else {

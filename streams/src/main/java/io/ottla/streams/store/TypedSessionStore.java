@@ -46,7 +46,8 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
 
     @Override
     void putInto(SessionStore<Bytes, byte[]> store, Windowed<Bytes> session, byte @Nullable [] value) {
-        if (value == null) {
+        // Kafka's cache passes a removal on as a put.
+        if (value == null && !cached()) {
             store.remove(session);
         } else {
             store.put(session, value);

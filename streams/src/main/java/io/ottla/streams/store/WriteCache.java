@@ -1,6 +1,7 @@
 package io.ottla.streams.store;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,9 @@ final class WriteCache<R> {
         boolean oldValueKnown;
         long bytes;
 
+        /** The number of its last change. */
+        long sequence;
+
         Update(R key) {
             this.key = key;
         }
@@ -70,6 +74,7 @@ final class WriteCache<R> {
     private final CacheBudget budget;
     private final AtomicLong taskBytes;
     private final Sensor hitRatio;
+    private long changes;
     private long reads;
     private long hits;
 
@@ -100,6 +105,7 @@ final class WriteCache<R> {
             long bytes = retained + ENTRY_OVERHEAD_BYTES + keyBytes + length(value) + length(update.oldValue);
             account(bytes - update.bytes);
             update.bytes = bytes;
+            update.sequence = ++changes;
             updates.put(key, update);
             if (!update.unwritten) {
                 update.unwritten = true;
@@ -132,6 +138,7 @@ final class WriteCache<R> {
 
     synchronized void spill() {
         if (!changed.isEmpty()) {
+            changed.sort(Comparator.comparingLong(update -> update.sequence));
             store.stage(() -> changed.forEach(update -> write(update, true)));
             changed.clear();
         }
@@ -146,8 +153,8 @@ final class WriteCache<R> {
             update.oldValue = store.expired(key) ? null : store.read(key);
             update.oldValueKnown = true;
         }
-        // Deleting an absent entry must not advance the stream time of the store.
-        if (update.value != null || update.oldValue != null || !keepOldValue || store.read(key) != null) {
+        // Where updates are forwarded, deleting an absent entry must not advance the stream time of the store.
+        if (update.value != null || update.oldValue != null || !store.needsOldValue(null) || store.read(key) != null) {
             store.write(key, update.value);
         }
         update.unwritten = false;

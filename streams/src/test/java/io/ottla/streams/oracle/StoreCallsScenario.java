@@ -58,6 +58,8 @@ public final class StoreCallsScenario {
             "hashCode",
             "toString");
 
+    private static final Set<String> WRITES = Set.of("put", "putAll", "putIfAbsent", "delete", "remove");
+
     private final List<String> calls = new ArrayList<>();
     private final StreamsBuilder builder = new StreamsBuilder();
     private final KStream<String, String> in = builder.stream("in");
@@ -156,14 +158,18 @@ public final class StoreCallsScenario {
         });
     }
 
-    /** Kafka's cache also keeps what was read, and ours does not. So below a cache only the life cycle is compared. */
-    private Object recording(Class<?> kind, StateStore store, boolean withData) {
+    /** Kafka's cache also keeps what was read, and ours does not. So below a cache the reads are not compared. */
+    private Object recording(Class<?> kind, StateStore store, boolean withReads) {
         return proxy(kind, (self, method, arguments) -> {
-            if (!QUESTIONS.contains(method.getName()) && (withData || method.getDeclaringClass() == StateStore.class)) {
+            if (!QUESTIONS.contains(method.getName()) && (withReads || !isRead(method))) {
                 calls.add(method.getName() + describe(arguments == null ? new Object[0] : arguments));
             }
             return method.getName().equals("equals") ? self == arguments[0] : call(store, method, arguments);
         });
+    }
+
+    private static boolean isRead(Method method) {
+        return method.getDeclaringClass() != StateStore.class && !WRITES.contains(method.getName());
     }
 
     private static String describe(Object[] arguments) {
