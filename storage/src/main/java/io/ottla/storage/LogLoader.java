@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
@@ -70,6 +71,10 @@ final class LogLoader {
 
     /** Reads the log; {@code clean} says that everything written was forced to disk and then left alone. */
     LoadedLog load(long recoveryPoint, long checkpointedStart, boolean clean) throws IOException {
+        if (salvages) {
+            deleteIfUnreadable(epochFile.path());
+            deleteIfUnreadable(directory.resolve(SealedSegmentsFile.NAME));
+        }
         SegmentInventory inventory = SegmentInventory.read(context, directory);
         if (clean && setAsideReplaced(inventory.segments())) {
             inventory = SegmentInventory.read(context, directory);
@@ -93,6 +98,18 @@ final class LogLoader {
         sealed.check(segments, replay, checkpointedStart, cut);
         inventory.deleteLostIndexes(sealed.holesFrom(checkpointedStart));
         return atOrAfter(checkpointedStart, log);
+    }
+
+    /** For a file that is rebuilt from the segments when it is missing. */
+    private void deleteIfUnreadable(Path file) throws IOException {
+        try {
+            if (context.disk().exists(file)) {
+                Io.readFile(context.disk(), file);
+            }
+        } catch (ReadFailedException failure) {
+            LOG.warn("{}; rebuilding the file", failure.getMessage());
+            context.disk().delete(file);
+        }
     }
 
     /** Whether a flush up to this end has left that recovery point, which is one less while the indexes are not forced. */

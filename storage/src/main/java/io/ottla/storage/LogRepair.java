@@ -225,8 +225,7 @@ public final class LogRepair {
     private Outcome refill(Hole hole, List<Source> sources) throws IOException {
         LogView view = log.view();
         boolean isFirst = view.segment(0).baseOffset() >= hole.to();
-        // The new segment's transaction index needs all batches before it.
-        if (view.holes().indexOf(hole) != 0) {
+        if (!knowsProducersBefore(hole, view)) {
             return Outcome.NOT_YET;
         }
         if (!isFirst && hole.from() < view.localStartOffset()) {
@@ -257,6 +256,20 @@ public final class LogRepair {
         return refill.get().rest.isEmpty()
                 ? Outcome.FILLED
                 : refill(refill.get().rest.get(0), sources);
+    }
+
+    /** The new segment's transaction index needs all batches before it, or a snapshot that was written while the log had them. */
+    private boolean knowsProducersBefore(Hole hole, LogView view) throws IOException {
+        int index = view.holes().indexOf(hole);
+        if (index <= 0) {
+            return index == 0;
+        }
+        Hole earlier = view.holes().get(index - 1);
+        long base = view.segment(view.floorIndex(hole.from())).baseOffset();
+        return !log.replayedOverHole
+                && earlier.to() <= base
+                && (earlier.damage() != null || log.replay.hasSnapshot(earlier.to()))
+                && log.replay.restore(base).isPresent();
     }
 
     private int write(Path file, ByteBuffer first, HoleCopy copy) throws IOException {

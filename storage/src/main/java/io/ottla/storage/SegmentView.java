@@ -104,20 +104,40 @@ final class SegmentView {
         return !segment.log().isOpen() || !(cache.isRecent(about) || cache.isRecent(hints.find(offset)));
     }
 
-    /** Where the first batch starts whose last offset is at or past this one; the segment's size when there is none. */
+    /**
+     * Where the first batch starts whose last offset is at or past this one; the segment's size when there is none.
+     *
+     * @throws StorageException if a batch with a wrong base offset may hold this one; no checksum covers those
+     */
     int positionOf(FileChannel channel, long offset) throws IOException {
         int hint = hints.find(offset);
         if (hint != PositionHints.NONE && hint <= size) {
             return hint;
         }
-        BatchCursor cursor = cursorNear(channel, offset, LookupBuffer.get());
+        // The walk begins before the wanted batch, so that another one tells where that must begin.
+        BatchCursor cursor = cursorNear(channel, offset - 1, LookupBuffer.get());
+        long expected = baseOffset();
+        boolean fell = false;
         while (cursor.next()) {
+            boolean falls = cursor.baseOffset() < expected;
             if (cursor.lastOffset() >= offset) {
+                requireRising(
+                        offset, falls || (cursor.baseOffset() > offset && (fell || cursor.isContradicted(expected))));
                 return cursor.position();
             }
+            fell |= falls;
+            expected = Math.max(expected, cursor.lastOffset() + 1);
         }
         requireIntact(cursor);
+        requireRising(offset, fell);
         return size;
+    }
+
+    private void requireRising(long offset, boolean contradicted) {
+        if (contradicted) {
+            throw new StorageException(
+                    segment.log().path() + ": the offsets of the batches around offset " + offset + " do not rise");
+        }
     }
 
     /** An offset above those of all batches that start before this position; where the index does not tell, the largest long. */

@@ -39,6 +39,53 @@ class LogRepairTest extends DamagedLogFixture {
         assertWhole();
     }
 
+    /** The reader begins at the damaged batch, and takes only one. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 8, 16, 64})
+    void noReaderSkipsABatchWhoseOffsetIsWrong(int mask) {
+        for (long offset = 10; offset < 20; offset++) {
+            long wanted = offset;
+            flip(offset, 7, mask);
+            restart();
+
+            assertThatThrownBy(() -> log.view().readAhead(wanted, 1, END, false))
+                    .as("offset %d", offset)
+                    .isInstanceOf(StorageException.class);
+
+            flip(offset, 7, mask);
+        }
+    }
+
+    @Test
+    void aHoleThatNobodyCanFillDoesNotKeepALaterOneOpen() throws IOException {
+        flip(3, 65, 1);
+        checkAll();
+        directory.close();
+        disk.delete(file(20, SegmentFiles.LOG));
+        reopen();
+
+        assertThat(fillAll(offset -> offset != 3)).containsExactly(Outcome.NOT_YET, Outcome.FILLED);
+
+        assertServesAllBut(offset -> offset == 3);
+        assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
+        assertWhole();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LeaderEpochFile.NAME, SealedSegmentsFile.NAME})
+    void aSalvageRebuildsASmallFileThatCannotBeRead(String name) {
+        directory.close();
+        directory = Fixture.directory(disk);
+        disk.beforeNext(FileAccess.READ, name, failure("Input/output error"));
+        assertThatThrownBy(() -> Fixture.open(directory, log.config())).hasStackTraceContaining(name);
+        disk.beforeNext(FileAccess.READ, name, failure("Input/output error"));
+
+        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+
+        assertThat(log.view().epochOf(17)).isPresent();
+        assertWhole();
+    }
+
     @ParameterizedTest
     @EnumSource(Harm.class)
     void damageIsRememberedAndRepairedAfterARestart(Harm harm) throws IOException {

@@ -203,6 +203,8 @@ final class Following extends OnlineReplica {
                 log.view().logEndOffset());
         if (remedy instanceof Remedy.Nothing) {
             noteTrouble("cannot align the log with the leader's");
+            // A check of any segment rebuilds wrong leader epochs.
+            replica.handle().work().suspect(log.view().localStartOffset());
             feed.fetchLater(position());
         } else {
             noteTrouble(null);

@@ -76,6 +76,8 @@ public final class Io {
             ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(channel.size()));
             readUpTo(channel, content, 0);
             return content.flip();
+        } catch (ReadFailedException failure) {
+            throw new ReadFailedException(new IOException(file + ": " + failure.getMessage(), failure));
         }
     }
 }
