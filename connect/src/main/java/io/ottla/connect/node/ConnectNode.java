@@ -22,11 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -50,6 +50,10 @@ public final class ConnectNode implements AutoCloseable {
     private final String incarnation = Uuid.randomUuid().toString();
     private final Periodic jobs = new Periodic();
     private final CountDownLatch activated = new CountDownLatch(1);
+
+    /** The ids of the internal topics, as first seen since the activation began. */
+    private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
+
     private volatile @Nullable Workers workers;
     private volatile @Nullable Coordinator coordinator;
     private volatile String obstacle = "it is reading its internal topics";
@@ -62,7 +66,7 @@ public final class ConnectNode implements AutoCloseable {
      *
      * @param url the advertised URL of the HTTP port, which other nodes may have too; may block
      * @param hasRegistry whether that port serves the schema registry
-     * @param hasTopic looks a topic up in the node's own metadata, without a request
+     * @param topicId looks a topic up in the node's own metadata, without a request
      * @param standby tells what links have to do with these topics, of which the first is the placement topic
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
@@ -73,7 +77,7 @@ public final class ConnectNode implements AutoCloseable {
             int nodeId,
             Supplier<String> url,
             boolean hasRegistry,
-            Predicate<String> hasTopic,
+            Function<String, Optional<Uuid>> topicId,
             Function<List<String>, Standby> standby,
             ClusterClients clients,
             Supplier<NodeKey> key,
@@ -90,27 +94,54 @@ public final class ConnectNode implements AutoCloseable {
 
     /** Activates Connect if the cluster uses it. Any client can create its topics, so this node must be set up too. */
     public void activateIfUsed() {
-        if (!activating && isUsed() && !standby().mirrored() && settings.isSetUp()) {
+        if (!activating
+                && isUsed()
+                && !standby().mirrored()
+                && settings.isSetUp()
+                && missingAfterFailover().isEmpty()) {
             beginActivation();
         }
     }
 
-    /** Whether its topics have become mirrors since it has read them. The link may replace their records, so it must be closed. */
+    /** A drill ends with the deletion of the topics, one after the other. None may be created again meanwhile. */
+    private List<String> missingAfterFailover() {
+        return standby().failedOver()
+                ? topics().stream().filter(topic -> !has(topic)).toList()
+                : List.of();
+    }
+
+    /** Whether its topics have become mirrors or were deleted since it has read them. It must then be closed. */
     public boolean isOutdated() {
-        return activating && standby().mirrored();
+        Standby now = standby();
+        return activating && (now.mirrored() || now.deleted());
     }
 
     private Standby standby() {
-        return settings.isForeign()
-                ? Standby.NONE
-                : host.standby()
-                        .apply(Stream.of("placement", "config", "offset", "status")
-                                .map(settings::topic)
-                                .toList());
+        if (settings.isForeign()) {
+            return Standby.NONE;
+        }
+        // A deletion ends a failover's marks, so it is looked for after them.
+        Standby linked = host.standby().apply(topics());
+        return activating && topics().stream().filter(this::wasDeleted).count() > 0 ? Standby.DELETED : linked;
+    }
+
+    private boolean wasDeleted(String topic) {
+        Uuid now = host.topicId().apply(topic).orElse(null);
+        return !Objects.equals(topicIds.computeIfAbsent(topic, first -> now), now);
+    }
+
+    private List<String> topics() {
+        return Stream.of("placement", "config", "offset", "status")
+                .map(settings::topic)
+                .toList();
+    }
+
+    private boolean has(String topic) {
+        return host.topicId().apply(topic).isPresent();
     }
 
     private boolean isUsed() {
-        return settings.isExternal() || host.hasTopic().test(settings.topic("placement"));
+        return settings.isExternal() || has(settings.topic("placement"));
     }
 
     /** The coordinator, unless the cluster has never had a connector. Blocks during activation. */
@@ -166,7 +197,14 @@ public final class ConnectNode implements AutoCloseable {
     public Optional<String> obstacle() {
         Coordinator active = coordinator;
         if (active == null) {
-            return activating ? Optional.of(obstacle) : Optional.empty();
+            if (activating) {
+                return Optional.of(obstacle);
+            }
+            List<String> missing = isUsed() && settings.isSetUp() ? missingAfterFailover() : List.of();
+            return missing.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("its topics " + missing + " are missing since a failover; to end a drill, delete"
+                            + " the others too, and to run the connectors, run 'ottla connect start'");
         }
         return active.internalTopics().hasKafkaWorkers()
                 ? Optional.of("Kafka Connect workers of group " + settings.group() + " are running")

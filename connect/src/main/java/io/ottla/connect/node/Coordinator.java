@@ -123,7 +123,9 @@ public final class Coordinator {
         generations.stop();
         events.shutdownNow();
         try {
-            internalTopics.leave();
+            if (!standby.get().deleted()) {
+                internalTopics.leave();
+            }
         } catch (KafkaException e) {
             log.info("cannot leave the Connect cluster; this node's session will expire: {}", e.getMessage());
         }
@@ -287,7 +289,7 @@ public final class Coordinator {
     }
 
     private void publishStatus() {
-        if (!internalTopics.hasKafkaWorkers()) {
+        if (!internalTopics.hasKafkaWorkers() && !standby.get().deleted()) {
             Map<Unit, StatusState.Stored> judged = internalTopics.board().judged();
             Map<Unit, Status> local = new HashMap<>();
             reports().forEach((unit, report) -> {

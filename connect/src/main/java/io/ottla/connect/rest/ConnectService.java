@@ -188,7 +188,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             node.peers().ownId(),
                             () -> result(node.peers().url(node.peers().ownId()).toCompletableFuture()),
                             node.hasRole("registry"),
-                            node::hasTopic,
+                            node::topicId,
                             this::standby,
                             node.clients(),
                             () -> node.peers().key(),

@@ -10,10 +10,14 @@ import java.util.Optional;
  * @param mirrored whether one of the topics is a read-only mirror
  * @param failedOver whether one has been a mirror
  * @param ownFrom the first offset of the placement topic that this cluster has written
+ * @param deleted whether one was deleted since this node has read it, as at the end of a drill
  */
-public record Standby(boolean mirrored, boolean failedOver, long ownFrom) {
+public record Standby(boolean mirrored, boolean failedOver, long ownFrom, boolean deleted) {
     /** No link has copied the topics. */
-    public static final Standby NONE = new Standby(false, false, 0);
+    public static final Standby NONE = new Standby(false, false, 0, false);
+
+    /** What the node has read counts no more. It must write nothing either, because that would create the topic again. */
+    public static final Standby DELETED = new Standby(false, false, 0, true);
 
     /** Why Connect cannot start while the topics are mirrors. */
     public static final String MIRRORED =
@@ -24,13 +28,17 @@ public record Standby(boolean mirrored, boolean failedOver, long ownFrom) {
         return new Standby(
                 generations.stream().anyMatch(generation -> generation > 0),
                 generations.stream().anyMatch(generation -> generation < 0),
-                ownFrom);
+                ownFrom,
+                false);
     }
 
     /** Why no connector may run. Running connectors write to the placement topic, and so does the operator's start. */
     public Optional<String> obstacle(Placement placement) {
         if (mirrored) {
             return Optional.of(MIRRORED);
+        }
+        if (deleted) {
+            return Optional.of("one of Connect's topics was deleted");
         }
         return failedOver && placement.lastUse() < ownFrom
                 ? Optional.of(

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +37,7 @@ class ConnectNodeTest {
                 1,
                 () -> "",
                 true,
-                topic -> true,
+                topic -> Optional.of(Uuid.ONE_UUID),
                 topics -> Standby.NONE,
                 ClusterClients.anonymous(""),
                 NodeKey::random,

@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,11 +55,9 @@ class StandbyIT {
                         List.of("3", "3")::equals);
 
         onWest("mirror", "link", "create", "east", "--source", EAST.bootstrap(), "--topics", ".*");
-        await().untilAsserted(() -> assertThat(onWest("mirror", "link", "status"))
-                .doesNotContain("ALIGNING")
-                .containsPattern("lines +MIRRORING +2 +0")
-                .containsPattern("connect-offsets +MIRRORING +25 +0")
-                .containsPattern("connect-configs +MIRRORING +1 +0"));
+        awaitMirrors();
+        drill(west, "configs-placement", "configs", "offsets", "status");
+        drill(west, "configs", "configs-placement", "offsets", "status");
         assertThat(west.get("/connectors").body().toString()).contains("read-only mirrors");
         onWest("mirror", "link", "failover", "east", "--all");
         west.awaitStall("lines", "ottla connect start");
@@ -80,6 +81,42 @@ class StandbyIT {
         ScriptedConnector moved = new ScriptedConnector(WEST.bootstrap(), dir, "lines", false);
         await().untilAsserted(() -> assertThat(moved.output()).containsExactlyInAnyOrderElementsOf(source.input()));
         assertThat(onWest("connect", "start")).contains("no connector waits");
+    }
+
+    private static void awaitMirrors() {
+        await().untilAsserted(() -> assertThat(onWest("mirror", "link", "status"))
+                .doesNotContain("ALIGNING")
+                .containsPattern("lines +MIRRORING +2 +0")
+                .containsPattern("connect-offsets +MIRRORING +25 +0")
+                .containsPattern("connect-status +MIRRORING +5 ")
+                .containsPattern("connect-configs-placement +MIRRORING +1 ")
+                .containsPattern("connect-configs +MIRRORING +1 +0"));
+    }
+
+    /** Fails over, and ends that as the manual says. No connector starts, and Connect creates none of its topics again. */
+    private static void drill(ConnectClient west, String... deletedInOrder) {
+        onWest("mirror", "link", "failover", "east", "--all");
+        west.awaitStall("lines", "ottla connect start");
+        for (String topic : deletedInOrder) {
+            assertThat(Ottla.at(WEST.bootstrap(), "topic", "delete", "_ottla-connect-" + topic, "--yes")
+                            .output())
+                    .contains("deleted");
+        }
+        try (Admin admin = Admin.create(Map.<String, Object>of("bootstrap.servers", WEST.bootstrap()))) {
+            Set<String> rest = admin.listTopics()
+                    .names()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+            assertThat(rest).noneMatch(topic -> topic.startsWith("_ottla-connect"));
+            admin.deleteTopics(rest)
+                    .all()
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .join();
+        }
+        onWest("mirror", "link", "resume", "east", "--all");
+        awaitMirrors();
     }
 
     private static String onWest(String... command) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** What a node offers to a part. The node closes everything that it hands out. */
@@ -68,7 +69,12 @@ public interface PartContext {
     Path dataDirectory();
 
     /** Whether the node's own metadata has this topic. Sends no request. */
-    boolean hasTopic(String name);
+    default boolean hasTopic(String name) {
+        return topicId(name).isPresent();
+    }
+
+    /** The id under which the node's own metadata has this topic. Sends no request. */
+    Optional<Uuid> topicId(String name);
 
     /**
      * Raises a topic of the part to this many replicas as brokers join, whenever the node's own cluster has it. A client cannot create

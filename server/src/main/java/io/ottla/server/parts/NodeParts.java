@@ -5,6 +5,7 @@ import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.Feature;
+import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
 import io.ottla.keys.Identity;
@@ -44,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 
 /** Starts the parts of one incarnation of a node, and owns what they are given. Thread-safe. */
@@ -231,8 +233,8 @@ public final class NodeParts {
         }
 
         @Override
-        public boolean hasTopic(String name) {
-            return broker.metadata().image().topics().topic(name).isPresent();
+        public Optional<Uuid> topicId(String name) {
+            return broker.metadata().image().topics().topic(name).map(TopicImage::id);
         }
 
         @Override
