@@ -19,6 +19,7 @@ import org.apache.kafka.common.TopicPartition;
 final class GroupCommits {
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted;
     private final CopiedOffsets previous;
+    private final Map<String, Map<TopicPartition, OffsetAndMetadata>> current;
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> changes = new HashMap<>();
     private final Map<String, Set<TopicPartition>> refused = new TreeMap<>();
     private final Set<String> ahead = new TreeSet<>();
@@ -32,6 +33,7 @@ final class GroupCommits {
             Map<TopicPartition, Long> ends) {
         this.wanted = wanted;
         this.previous = previous;
+        this.current = current.values();
         current.values().forEach((group, here) -> {
             var offsets = requireNonNull(wanted.get(group));
             changes.put(group, GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), here, ends));
@@ -71,9 +73,20 @@ final class GroupCommits {
         return refused.keySet();
     }
 
-    /** A group with members here owns its offsets in the topics that they read. */
-    void membersRead(String group, Collection<String> topics) {
-        requireNonNull(refused.get(group)).removeIf(partition -> topics.contains(partition.topic()));
+    /**
+     * A group with members here owns its offsets in the topics that they read.
+     *
+     * @param last whether the source's offsets are final. The members may be dead, so the group must have reached those
+     */
+    void membersRead(String group, Collection<String> topics, boolean last) {
+        requireNonNull(refused.get(group))
+                .removeIf(partition -> topics.contains(partition.topic()) && !(last && isBehind(group, partition)));
+    }
+
+    private boolean isBehind(String group, TopicPartition partition) {
+        OffsetAndMetadata own = current.getOrDefault(group, Map.of()).get(partition);
+        OffsetAndMetadata due = changes.getOrDefault(group, Map.of()).get(partition);
+        return own == null || own.offset() < requireNonNull(due).offset();
     }
 
     /** For each topic, the groups that lack its offsets because of their members. */

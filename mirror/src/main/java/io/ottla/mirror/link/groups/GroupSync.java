@@ -126,7 +126,8 @@ public final class GroupSync {
         warnings.sharesUnserved(wanted.keySet()
                 .removeIf(group -> !current.values().containsKey(group)
                         && !current.failures().containsKey(group)));
-        Map<String, KafkaException> failures = new TreeMap<>(commit(kinds, wanted, current, ends.values(), problems));
+        Map<String, KafkaException> failures =
+                new TreeMap<>(commit(kinds, occasion, wanted, current, ends.values(), problems));
         failures.putAll(originals.failures());
         if (occasion == Occasion.ROUND) {
             noteLacking(active, problems.containsKey(HELD) ? heldTopics(read, due) : Set.of(), problems);
@@ -239,6 +240,7 @@ public final class GroupSync {
 
     private Map<String, KafkaException> commit(
             GroupKinds kinds,
+            Occasion occasion,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted,
             Answers<String, Map<TopicPartition, OffsetAndMetadata>> current,
             Map<TopicPartition, Long> ends,
@@ -248,7 +250,8 @@ public final class GroupSync {
         commits.changes().forEach((group, changes) -> sent.put(group, kinds.commit(committer.admin(), group, changes)));
         Answers.of(sent).failures().forEach(commits::failed);
         if (!commits.withMembers().isEmpty()) {
-            kinds.topicsRead(target.admin(), commits.withMembers()).forEach(commits::membersRead);
+            kinds.topicsRead(target.admin(), commits.withMembers())
+                    .forEach((group, topics) -> commits.membersRead(group, topics, occasion == Occasion.LAST));
         }
         commits.refusedByTopic()
                 .forEach((topic, groups) -> problems.put(

@@ -37,12 +37,22 @@ class GroupCommitsTest {
     void membersHereOwnOnlyTheTopicsThatTheyRead() {
         GroupCommits commits = commits(at(7), Map.of());
         commits.failed("billing", new UnknownMemberIdException("not empty"));
-        commits.membersRead("billing", Set.of("moved"));
+        commits.membersRead("billing", Set.of("moved"), false);
         commits.remember();
 
         assertThat(commits.refusedByTopic()).isEqualTo(Map.of("waiting", Set.of("billing")));
         assertThat(commits.failures()).isEmpty();
         assertThat(previous.of("billing", ENDS.keySet())).containsOnlyKeys(MOVED);
+    }
+
+    @Test
+    void aPromoteWaitsForMembersThatHaveNotReachedTheSourcesOffsets() {
+        GroupCommits commits =
+                commits(at(7), Map.of(MOVED, new OffsetAndMetadata(7), WAITING, new OffsetAndMetadata(3)));
+        commits.failed("billing", new UnknownMemberIdException("not empty"));
+        commits.membersRead("billing", Set.of("moved", "waiting"), true);
+
+        assertThat(commits.refusedByTopic()).isEqualTo(Map.of("waiting", Set.of("billing")));
     }
 
     @Test
