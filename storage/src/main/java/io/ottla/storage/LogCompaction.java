@@ -59,6 +59,7 @@ public final class LogCompaction {
 
     private volatile boolean foundDiskFull;
     private boolean keepsDeletions;
+    private long stampMs;
 
     LogCompaction(LogState log, Cleanable cleanable, long nowMs) {
         this.context = log.context;
@@ -68,6 +69,7 @@ public final class LogCompaction {
         this.cleanable = cleanable;
         this.producers = log.producers.last();
         this.nowMs = nowMs;
+        this.stampMs = nowMs;
         this.flushedOffset = log.flush.recoveryPoint();
     }
 
@@ -79,6 +81,11 @@ public final class LogCompaction {
     /** Has {@link #run} keep all tombstones and transaction markers, because another replica may lack them. */
     public void keepDeletions() {
         keepsDeletions = true;
+    }
+
+    /** Has {@link #run} count new horizons from this time. Under a clock that is behind they would pass as soon as it is set. */
+    public void stampFrom(long timeMs) {
+        stampMs = timeMs;
     }
 
     /** Whether {@link #run} was void because the disk had no room. */
@@ -171,8 +178,8 @@ public final class LogCompaction {
         }
         forceWhatWasRead();
         TransactionTracker transactions = new TransactionTracker(aborted, from);
-        CompactionFilter filter =
-                new CompactionFilter(nowMs, config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
+        CompactionFilter filter = new CompactionFilter(
+                nowMs, stampMs + config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
                 context, directory, suffix, config, pace, filter, transactions, records, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);

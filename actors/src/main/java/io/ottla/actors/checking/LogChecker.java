@@ -11,7 +11,7 @@ import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.reply.Stages;
-import java.time.Clock;
+import io.ottla.actors.time.ClusterClock;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class LogChecker extends AbstractBehavior<LogChecker.Command> {
             Supplier<BrokerSettings> settings,
             OtherReplicas others,
             LogChecks checks,
-            Clock clock) {}
+            ClusterClock clock) {}
 
     /** What the checker can be told. */
     public sealed interface Command {}

@@ -4,9 +4,9 @@ import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.storage.CompactionResult;
 import io.ottla.storage.LogCompaction;
-import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -22,7 +22,7 @@ final class CleaningRound implements Supplier<Boolean> {
     private final Supplier<MetadataImage> metadata;
     private final Claims claims;
     private final CleanerSettings settings;
-    private final Clock clock;
+    private final ClusterClock clock;
     private final BooleanSupplier stopped;
 
     CleaningRound(
@@ -30,7 +30,7 @@ final class CleaningRound implements Supplier<Boolean> {
             Supplier<MetadataImage> metadata,
             Claims claims,
             CleanerSettings settings,
-            Clock clock,
+            ClusterClock clock,
             BooleanSupplier stopped) {
         this.partitions = partitions;
         this.metadata = metadata;
@@ -88,6 +88,7 @@ final class CleaningRound implements Supplier<Boolean> {
         if (!allReplicasAreInSync(replica)) {
             compaction.keepDeletions();
         }
+        compaction.stampFrom(clock.forStamps().millis());
         long startMs = clock.millis();
         CompactionResult result =
                 compaction.run(settings.options(), new CleaningPace(settings.bytesPerSecond(), stopped, watch), owner);

@@ -13,8 +13,8 @@ import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.reply.Reply;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
-import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -42,7 +42,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
     private final PartitionRegistry partitions;
     private final Supplier<MetadataImage> metadata;
     private final Supplier<BrokerSettings> settings;
-    private final Clock clock;
+    private final ClusterClock clock;
     private final WorkWatch search = new WorkWatch();
     private final Claims claims = new Claims(Uptime::ms, search);
     private final ExecutorService threads = pool();
@@ -56,7 +56,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
             PartitionRegistry partitions,
             Supplier<MetadataImage> metadata,
             Supplier<BrokerSettings> settings,
-            Clock clock) {
+            ClusterClock clock) {
         super(context);
         this.timers = timers;
         this.partitions = partitions;
@@ -72,7 +72,7 @@ public final class LogCleaner extends AbstractBehavior<LogCleaner.Command> {
             PartitionRegistry partitions,
             Supplier<MetadataImage> metadata,
             Supplier<BrokerSettings> settings,
-            Clock clock) {
+            ClusterClock clock) {
         return Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new LogCleaner(context, timers, partitions, metadata, settings, clock)));
     }

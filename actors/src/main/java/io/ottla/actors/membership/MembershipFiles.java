@@ -98,8 +98,11 @@ final class MembershipFiles {
         write("members.json", new Members(addresses));
     }
 
-    /** A clock that was set back counts as lately. */
+    /** A clock that was set back counts as lately. A file that is too old to bind is not read, so its damage stops nothing. */
     private Optional<NodeAddress> grantedWithin(long bindsMs, long nowEpochMs) {
+        if (nowEpochMs - folder.resolve("grant.json").toFile().lastModified() > 2 * bindsMs) {
+            return Optional.empty();
+        }
         return load("grant.json", LastGrant.class)
                 .filter(grant -> nowEpochMs - grant.atEpochMs() < bindsMs)
                 .map(LastGrant::to);

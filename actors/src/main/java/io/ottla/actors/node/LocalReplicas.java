@@ -139,7 +139,8 @@ final class LocalReplicas {
             applyAll(image);
             image.topics().all().forEach(topic -> configure(image, topic));
         } else if (knowsThisProcess) {
-            parts.disks().setUnclaimedAside(image, nodeId, parts.clock().millis());
+            parts.disks()
+                    .setUnclaimedAside(image, nodeId, parts.clock().forStamps().millis());
             findMissingLogs(image);
             applyAll(image);
             began = true;

@@ -21,6 +21,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.append.AppendOrigin;
@@ -39,6 +40,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,6 +78,9 @@ class LogCleanerTest {
     private final PartitionRegistry partitions = new PartitionRegistry();
     private final CompletableFuture<LogDirectory> failedDirectory = new CompletableFuture<>();
     private volatile MetadataImage image = MetadataImage.EMPTY;
+    private volatile long behindMs;
+    private final InstantSource own = () -> Instant.now().minusMillis(behindMs);
+    private final ClusterClock clock = new ClusterClock(own.withZone(ZoneOffset.UTC), Uptime::ms);
     private LogDirectory directory;
 
     @BeforeEach
@@ -107,6 +114,27 @@ class LogCleanerTest {
         await().until(() -> size(leader) < before / 2 && size(follower) < before / 2);
         assertThat(size(deleting)).isEqualTo(before);
         append(leader, "k");
+    }
+
+    @Test
+    void aTombstoneOutlastsAClockThatWasBehind() throws Exception {
+        PartitionHandle table =
+                leading("table", COMPACTED.toBuilder().minCleanableDirtyRatio(0).build());
+        image = MetadataReplay.replay(
+                image,
+                List.of(new MetadataEvent.TopicCreated("table", table.id().topicId(), 1, List.of(List.of(NODE)))));
+        clock.heard(System.currentTimeMillis());
+        behindMs = Duration.ofDays(3).toMillis();
+        append(table, new SimpleRecord(1L, new byte[1], null));
+        start("log.cleaner.threads", "1");
+        fillAndAwaitCompaction(table);
+
+        behindMs = 0;
+        for (int round = 0; round < 3; round++) {
+            fillAndAwaitCompaction(table);
+        }
+
+        assertThat(hasTombstone()).isTrue();
     }
 
     @Test
@@ -335,7 +363,7 @@ class LogCleanerTest {
     private ActorRef<LogCleaner.Command> start(String name, String value) {
         BrokerSettings settings =
                 BrokerSettings.of(Map.of("node.id", "1", "log.cleaner.backoff.ms", "50", name, value));
-        return kit.spawn(LogCleaner.create(partitions, () -> image, () -> settings, Clock.systemUTC()));
+        return kit.spawn(LogCleaner.create(partitions, () -> image, () -> settings, clock));
     }
 
     private PartitionHandle leading(String topic, LogConfig config) {

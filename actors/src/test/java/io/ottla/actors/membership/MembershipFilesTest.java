@@ -21,6 +21,16 @@ class MembershipFilesTest {
     }
 
     @Test
+    void aDamagedGrantCountsOnlyWhileItMayBind() throws IOException {
+        Path file = Files.write(folder.resolve("grant.json"), new byte[100]);
+        long writtenMs = Files.getLastModifiedTime(file).toMillis();
+
+        assertThatThrownBy(() -> new MembershipFiles(folder).read(writtenMs)).hasMessageContaining("grant.json");
+        assertThat(new MembershipFiles(folder).read(writtenMs + 60_000).grantedTo())
+                .isEmpty();
+    }
+
+    @Test
     void aDamagedProposalIsRefusedWithTheRemedy() throws IOException {
         Files.writeString(folder.resolve("bootstrap.json"), "{\"directoryId");
 

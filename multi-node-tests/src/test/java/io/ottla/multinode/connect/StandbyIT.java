@@ -3,6 +3,7 @@ package io.ottla.multinode.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
@@ -57,7 +58,9 @@ class StandbyIT {
         onWest("mirror", "link", "create", "east", "--source", EAST.bootstrap(), "--topics", ".*");
         awaitMirrors();
         drill(west, "configs-placement", "configs", "offsets", "status");
-        drill(west, "configs", "configs-placement", "offsets", "status");
+        if (Form.of(false, true)) {
+            drill(west, "configs", "configs-placement", "offsets", "status");
+        }
         assertThat(west.get("/connectors").body().toString()).contains("read-only mirrors");
         onWest("mirror", "link", "failover", "east", "--all");
         west.awaitStall("lines", "ottla connect start");

@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
  */
 public final class CompactionFilter {
     private final long nowMs;
-    private final long deleteRetentionMs;
+    private final long horizonMs;
     private final OffsetMap map;
     private final TransactionTracker transactions;
     private final Map<Long, LastOfProducer> producers;
@@ -27,19 +27,20 @@ public final class CompactionFilter {
     private long recordsWithoutKey;
 
     /**
-     * Decides by what the map knows; horizons are set at {@code nowMs + deleteRetentionMs}.
+     * Decides by what the map knows.
      *
+     * @param horizonMs what a tombstone or marker without a horizon gets
      * @param expires whether tombstones and markers go once their horizon has passed
      */
     public CompactionFilter(
             long nowMs,
-            long deleteRetentionMs,
+            long horizonMs,
             boolean expires,
             OffsetMap map,
             TransactionTracker transactions,
             Map<Long, LastOfProducer> producers) {
         this.nowMs = nowMs;
-        this.deleteRetentionMs = deleteRetentionMs;
+        this.horizonMs = horizonMs;
         this.expires = expires;
         this.map = map;
         this.transactions = transactions;
@@ -72,7 +73,7 @@ public final class CompactionFilter {
         if (rewrite.isEmpty()) {
             keepHeader(batch, out);
         } else if (batch.deleteHorizonMs().isEmpty() && (obsolete || rewrite.keepsTombstone())) {
-            rewrite.write(OptionalLong.of(nowMs + deleteRetentionMs), out);
+            rewrite.write(OptionalLong.of(horizonMs), out);
         } else {
             rewrite.write(batch.deleteHorizonMs(), out);
         }
