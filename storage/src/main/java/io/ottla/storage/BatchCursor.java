@@ -153,6 +153,12 @@ public final class BatchCursor {
         }
     }
 
+    /** Whether its offsets lie in {@code [expected, endOffset)}, and agree with the next batch's. No checksum covers them. */
+    boolean fits(long expected, long endOffset) throws IOException {
+        return lastOffset() < endOffset
+                && (baseOffset() == expected || (baseOffset() > expected && !isContradicted(expected)));
+    }
+
     /**
      * Whether the next batch shows that the current one's base offset is damaged. Behind a gap of compaction the offsets go on rising; behind
      * a damaged base offset they fall back towards the {@code expected} one.

@@ -162,7 +162,8 @@ public final class LogCompaction {
                 cleanable.endOffset() - from,
                 new SecureRandom());
         StoredRecords records = new StoredRecords(buffers, config.maxDecompressedBytes());
-        KeyCollector keys = new KeyCollector(new SegmentScan(pace), map, records);
+        SegmentScan scan = new SegmentScan(view, pace);
+        KeyCollector keys = new KeyCollector(scan, map, records);
         List<SegmentView> segments = segmentsBelow(cleanable.endOffset());
         // The marker of an earlier abort is not read, so all that its producer wrote later would count as aborted.
         List<AbortedTransaction> abortedInDirty = aborted.stream()
@@ -181,7 +182,7 @@ public final class LogCompaction {
         CompactionFilter filter = new CompactionFilter(
                 nowMs, stampMs + config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
-                context, directory, suffix, config, pace, filter, transactions, records, options.bufferBytes());
+                context, directory, suffix, config, scan, pace, filter, transactions, records, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);
     }
 

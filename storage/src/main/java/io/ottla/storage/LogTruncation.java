@@ -182,6 +182,7 @@ final class LogTruncation {
             long endOffset = segment.baseOffset();
             BatchCursor cursor = segment.cursorNear(file.channel(), offset - 1);
             while (cursor.next() && cursor.lastOffset() < offset) {
+                segment.requireRising(offset, cursor.baseOffset() < endOffset);
                 endOffset = cursor.lastOffset() + 1;
             }
             long end = endOffset;

@@ -111,7 +111,7 @@ final class SegmentCheck {
         Place at = from;
         BatchCursor cursor = new BatchCursor(channel, from.position(), segment.size(), windowBytes);
         try {
-            while (!isEnd(at, limit) && cursor.next() && follows(cursor, at.offset()) && cursor.crcMatches()) {
+            while (!isEnd(at, limit) && cursor.next() && cursor.fits(at.offset(), endOffset) && cursor.crcMatches()) {
                 visitor.visit(cursor);
                 pace.moved(cursor.sizeInBytes());
                 at = new Place(cursor.position() + cursor.sizeInBytes(), cursor.lastOffset() + 1);
@@ -120,13 +120,6 @@ final class SegmentCheck {
             throwUnlessDamage(failure);
         }
         return at;
-    }
-
-    /** No checksum covers the offsets. A gap may come from a compaction. */
-    private boolean follows(BatchCursor cursor, long expected) throws IOException {
-        return cursor.lastOffset() < endOffset
-                && (cursor.baseOffset() == expected
-                        || (cursor.baseOffset() > expected && !cursor.isContradicted(expected)));
     }
 
     /** The first intact batch behind a damaged one, or the segment's end. */
@@ -164,7 +157,7 @@ final class SegmentCheck {
     private Optional<Place> goodAt(int position, Place bad) throws IOException {
         try {
             BatchCursor cursor = new BatchCursor(channel, position, segment.size(), 0);
-            return cursor.next() && follows(cursor, bad.offset() + 1) && cursor.crcMatches()
+            return cursor.next() && cursor.fits(bad.offset() + 1, endOffset) && cursor.crcMatches()
                     ? Optional.of(new Place(position, cursor.baseOffset()))
                     : Optional.empty();
         } catch (IOException failure) {

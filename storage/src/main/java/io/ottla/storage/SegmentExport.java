@@ -76,7 +76,7 @@ public final class SegmentExport implements AutoCloseable {
             long maxTimestampMs = BatchHeader.NONE;
             CRC32C checksum = new CRC32C();
             do {
-                if (cursor.baseOffset() < next || cursor.lastOffset() >= nextOffset || !cursor.crcMatches()) {
+                if (!cursor.fits(next, nextOffset) || !cursor.crcMatches()) {
                     throw new StorageException(segment.segment().log().path() + ": the batch at position "
                             + cursor.position() + " is damaged");
                 }

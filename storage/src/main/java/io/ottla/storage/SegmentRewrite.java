@@ -38,6 +38,7 @@ final class SegmentRewrite {
             Path directory,
             String suffix,
             LogConfig config,
+            SegmentScan scan,
             CompactionThrottle pace,
             CompactionFilter filter,
             TransactionTracker transactions,
@@ -47,7 +48,7 @@ final class SegmentRewrite {
         this.directory = directory;
         this.suffix = suffix;
         this.config = config;
-        this.scan = new SegmentScan(pace);
+        this.scan = scan;
         this.pace = pace;
         this.filter = filter;
         this.transactions = transactions;

@@ -13,9 +13,11 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Reads the batches of a sealed segment for a compaction, each checked before it is believed. One thread. */
 final class SegmentScan {
+    private final LogView view;
     private final CompactionThrottle pace;
 
-    SegmentScan(CompactionThrottle pace) {
+    SegmentScan(LogView view, CompactionThrottle pace) {
+        this.view = view;
         this.pace = pace;
     }
 
@@ -34,17 +36,17 @@ final class SegmentScan {
         try {
             int start = from <= segment.baseOffset() ? 0 : segment.positionOf(file.channel(), from);
             BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), BatchCursor.SCAN_WINDOW);
-            long previous = segment.baseOffset() - 1;
+            long end = view.nextOffset(view.floorIndex(segment.baseOffset()));
+            long expected = segment.baseOffset();
             while (cursor.next()) {
                 int bytes = cursor.sizeInBytes();
                 pace.moved(bytes);
-                // No checksum covers the offsets.
-                if (cursor.baseOffset() <= previous) {
+                if (!cursor.fits(expected, end)) {
                     throw new StorageException(segment.segment().log().path() + ": batch at position "
-                            + cursor.position() + " has offset " + cursor.baseOffset() + ", expected one above "
-                            + previous);
+                            + cursor.position() + " has offset " + cursor.baseOffset()
+                            + ", which its neighbours contradict");
                 }
-                previous = cursor.lastOffset();
+                expected = cursor.lastOffset() + 1;
                 if (!cursor.crcMatches()) {
                     throw new StorageException(
                             segment.segment().log().path() + ": wrong checksum of the batch at position "

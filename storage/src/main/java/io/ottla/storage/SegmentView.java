@@ -133,7 +133,7 @@ final class SegmentView {
         return size;
     }
 
-    private void requireRising(long offset, boolean contradicted) {
+    void requireRising(long offset, boolean contradicted) {
         if (contradicted) {
             throw new StorageException(
                     segment.log().path() + ": the offsets of the batches around offset " + offset + " do not rise");

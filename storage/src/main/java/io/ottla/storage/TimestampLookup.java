@@ -126,10 +126,7 @@ final class TimestampLookup {
         long end = view.endOfRecords(view.floorIndex(segment.baseOffset()));
         for (long expected = segment.baseOffset(); cursor.next(); expected = cursor.lastOffset() + 1) {
             // Clients skip and delete what lies before the answer (safety rule R11).
-            if (cursor.baseOffset() < expected
-                    || cursor.lastOffset() >= end
-                    || cursor.isContradicted(expected)
-                    || !cursor.crcMatches()) {
+            if (!cursor.fits(expected, end) || !cursor.crcMatches()) {
                 throw new StorageException("the batch at position " + cursor.position() + " is damaged");
             }
             if (cursor.maxTimestamp() >= timestampMs) {

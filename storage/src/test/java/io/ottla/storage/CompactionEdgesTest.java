@@ -141,7 +141,19 @@ class CompactionEdgesTest extends LogFixture {
 
         assertThatThrownBy(() -> compact(log, NOW))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("has offset 0, expected one above 0");
+                .hasMessageContaining("has offset 0, which its neighbours contradict");
+    }
+
+    @Test
+    void refusesAnOldValueWhoseOffsetHasRisenPastTheNextSegment() {
+        put(log, "a", "old");
+        sealAll();
+        put(log, "a", "new");
+        sealAll();
+        damage(file(0, SegmentFiles.LOG), bytes -> bytes.putLong(0, 4));
+
+        assertThatThrownBy(() -> compact(log, NOW)).hasMessageContaining("which its neighbours contradict");
+        assertThat(read(log.view(), 1)).containsExactly("1=new");
     }
 
     @Test
