@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -88,6 +89,28 @@ class FlowTest {
         soon(() -> assertThat(RemoteClusterUtils.translateOffsets(client, "orders", "readers", Duration.ofSeconds(5)))
                 .isEqualTo(expected));
         soon(() -> assertThat(RemoteClusterUtils.upstreamClusters(client)).contains("orders"));
+    }
+
+    @Test
+    void aGroupWhoseUnreadRecordsTheCopyHasDeletedIsAProblem() {
+        create("short");
+        write("short", 0, 50);
+        TopicPartition original = new TopicPartition("short", 0);
+        soon(() -> result(sourceAdmin
+                .alterConsumerGroupOffsets("slow", Map.of(original, new OffsetAndMetadata(20)))
+                .all()));
+        Mirror mirror = start("short", SOURCE);
+        awaitCopy("short.short", 50);
+
+        result(targetAdmin
+                .deleteRecords(Map.of(new TopicPartition("short.short", 0), RecordsToDelete.beforeOffset(40)))
+                .all());
+        soon(() -> assertThat(mirror.status().toString()).contains("group slow=the copy of short-0 has deleted"));
+
+        result(sourceAdmin
+                .deleteRecords(Map.of(original, RecordsToDelete.beforeOffset(42)))
+                .all());
+        soon(() -> assertThat(mirror.status().toString()).doesNotContain("group slow"));
     }
 
     @Test

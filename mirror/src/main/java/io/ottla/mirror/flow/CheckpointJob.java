@@ -24,6 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -96,13 +97,15 @@ final class CheckpointJob extends FlowJob {
             flow.problems().attempt("group " + group, () -> {
                 // A reader of checkpoints would take a share group for a consumer group.
                 boolean emits = emit && !shares.contains(group);
-                List<Checkpoint> checkpoints = emits || commit ? translate(group, online) : List.of();
+                Map<TopicPartition, Long> overtaken = new HashMap<>();
+                List<Checkpoint> checkpoints = emits || commit ? translate(group, online, overtaken) : List.of();
                 if (emits) {
                     emit(open.producer(), checkpoints);
                 }
                 if (commit && !checkpoints.isEmpty()) {
                     commit(group, checkpoints);
                 }
+                requireUnreadRecords(overtaken);
             });
         }
     }
@@ -150,7 +153,22 @@ final class CheckpointJob extends FlowJob {
         };
     }
 
-    private List<Checkpoint> translate(String group, Set<TopicPartition> online) {
+    /** Throws if the source still has records at these offsets of a group, which the copy has deleted. */
+    private void requireUnreadRecords(Map<TopicPartition, Long> overtaken) {
+        if (overtaken.isEmpty()) {
+            return;
+        }
+        source.offsets(List.copyOf(overtaken.keySet()), OffsetSpec.earliest()).forEach((partition, start) -> {
+            if (result(start) <= requireNonNull(overtaken.get(partition))) {
+                throw new KafkaException(
+                        "the copy of " + partition + " has deleted records that the group has not read;"
+                                + " check its retention, and compress it if the source is compressed");
+            }
+        });
+    }
+
+    /** Adds to {@code overtaken} the group's offsets whose copies lie below the target's start. */
+    private List<Checkpoint> translate(String group, Set<TopicPartition> online, Map<TopicPartition, Long> overtaken) {
         Map<TopicPartition, OffsetAndMetadata> offsets = committed(source, group);
         offsets.keySet()
                 .removeIf(partition -> !flow.rules().copies(partition.topic())
@@ -166,13 +184,13 @@ final class CheckpointJob extends FlowJob {
         offsets.forEach((partition, offset) -> {
             TopicPartition remote = flow.rules().remote(partition);
             long upstream = requireNonNull(lowered.get(partition));
-            long downstream = histories
-                    .getOrDefault(partition, new OffsetHistory(SYNCS_PER_PARTITION))
-                    .resume(
-                            upstream,
-                            written.get(new Key(group, remote)),
-                            result(requireNonNull(starts.get(remote))),
-                            result(requireNonNull(ends.get(remote))));
+            OffsetHistory history = histories.getOrDefault(partition, new OffsetHistory(SYNCS_PER_PARTITION));
+            long start = result(requireNonNull(starts.get(remote)));
+            long downstream = history.resume(
+                    upstream, written.get(new Key(group, remote)), start, result(requireNonNull(ends.get(remote))));
+            if (history.liesBelow(upstream, start)) {
+                overtaken.put(partition, upstream);
+            }
             checkpoints.add(new Checkpoint(group, remote, upstream, downstream, offset.metadata()));
         });
         return checkpoints;

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
@@ -88,13 +89,27 @@ final class TopicJob extends FlowJob {
     private void grow(TopicDescription original, String remote, @Nullable TopicDescription copy) {
         int partitions = original.partitions().size();
         if (copy == null) {
-            target.create(new NewTopic(remote, partitions, target.replicas("replication.factor", 2))
-                    .configs(flow.rules().wanted(source.config(original.name()))));
+            create(
+                    new NewTopic(remote, partitions, target.replicas("replication.factor", 2)),
+                    flow.rules().wanted(source.config(original.name())));
             syncNewConfig(original.name(), remote);
         } else if (copy.partitions().size() < partitions) {
             result(target.admin()
                     .createPartitions(Map.of(remote, NewPartitions.increaseTo(partitions)))
                     .all());
+        }
+    }
+
+    /** Apache Kafka and earlier releases refuse a topic with settings of Ottla that they lack. */
+    private void create(NewTopic copy, Map<String, String> wanted) {
+        try {
+            target.create(copy.configs(wanted));
+        } catch (InvalidConfigurationException refused) {
+            Map<String, String> common = new HashMap<>(wanted);
+            if (!common.keySet().removeIf(name -> name.startsWith("ottla."))) {
+                throw refused;
+            }
+            target.create(copy.configs(common));
         }
     }
 

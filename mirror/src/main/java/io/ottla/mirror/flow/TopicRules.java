@@ -43,6 +43,9 @@ final class TopicRules implements AutoCloseable {
     /** Where a topic's old segments lie is each cluster's own matter. */
     private static final Pattern TIERING = Pattern.compile("remote\\..*|local\\.retention\\..*");
 
+    private static final Map<String, String> USUAL_RETENTION =
+            Map.of("retention.ms", "604800000", "retention.bytes", "-1");
+
     /** What links have committed in one cluster means nothing in another. */
     private static final String LINK_OFFSETS = "_ottla_link_offsets";
 
@@ -141,6 +144,7 @@ final class TopicRules implements AutoCloseable {
             } else if (value == null
                     && original != null
                     && isCopied(original)
+                    && !isBrokersRetention(original)
                     && present.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
                 changes.add(new AlterConfigOp(present, AlterConfigOp.OpType.DELETE));
             }
@@ -149,22 +153,30 @@ final class TopicRules implements AutoCloseable {
         return changes;
     }
 
-    /** A retention in the file of the source's brokers is not copied. The target's default must not be shorter, or it deletes the copies. */
+    /** A retention in the file of the source's brokers is not copied. The copy's must not be shorter, or it deletes the copies. */
     private List<AlterConfigOp> longerRetention(Config source, Config target) {
         List<AlterConfigOp> changes = new ArrayList<>();
-        for (String name : List.of("retention.ms", "retention.bytes")) {
-            ConfigEntry original = source.get(name);
-            ConfigEntry present = target.get(name);
-            if (original != null
-                    && present != null
-                    && original.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
-                    && present.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
-                    && configs.shouldReplicateConfigProperty(name)
+        for (ConfigEntry original : source.entries()) {
+            ConfigEntry present = target.get(original.name());
+            if (present != null
+                    && isBrokersRetention(original)
+                    && !wanted(source).containsKey(original.name())
+                    && configs.shouldReplicateConfigProperty(original.name())
                     && limit(original) > limit(present)) {
-                changes.add(new AlterConfigOp(new ConfigEntry(name, original.value()), AlterConfigOp.OpType.SET));
+                changes.add(new AlterConfigOp(
+                        new ConfigEntry(original.name(), original.value()), AlterConfigOp.OpType.SET));
             }
         }
         return changes;
+    }
+
+    /** Brokers describe a value from {@code log.retention.hours} or {@code log.retention.minutes} as a default. */
+    private static boolean isBrokersRetention(ConfigEntry entry) {
+        String usual = USUAL_RETENTION.get(entry.name());
+        return usual != null
+                && entry.value() != null
+                && (entry.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
+                        || (entry.isDefault() && !usual.equals(entry.value())));
     }
 
     private static long limit(ConfigEntry retention) {

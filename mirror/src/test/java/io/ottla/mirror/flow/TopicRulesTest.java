@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -17,6 +18,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.connect.mirror.TopicFilter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicRulesTest {
     private final TopicRules rules = new TopicRules(MirrorFileTest.flow());
@@ -50,6 +53,28 @@ class TopicRulesTest {
                 .extracting(change -> change.configEntry().name())
                 .containsExactly("retention.ms");
         assertThat(rules.changes(config("2"), config("2"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "DEFAULT_CONFIG, 2592000000, DEFAULT_CONFIG, 604800000, SET 2592000000",
+        "DEFAULT_CONFIG, 2592000000, DYNAMIC_TOPIC_CONFIG, 2592000000, ''",
+        "STATIC_BROKER_CONFIG, 2592000000, DYNAMIC_TOPIC_CONFIG, 5000, SET 2592000000",
+        "STATIC_BROKER_CONFIG, 2592000000, DYNAMIC_TOPIC_CONFIG, -1, ''",
+        "DEFAULT_CONFIG, 604800000, DYNAMIC_TOPIC_CONFIG, 5000, DELETE 5000",
+        "DEFAULT_CONFIG, 604800000, STATIC_BROKER_CONFIG, 5000, ''"
+    })
+    void aCopyKeepsItsRecordsAsLongAsTheSourcesBrokersSay(
+            ConfigSource origin, String original, ConfigSource atTarget, String present, String change) {
+        assertThat(rules.changes(retention(origin, original), retention(atTarget, present)).stream()
+                        .map(each -> each.opType() + " " + each.configEntry().value())
+                        .collect(Collectors.joining()))
+                .isEqualTo(change);
+    }
+
+    private static Config retention(ConfigSource source, String value) {
+        return new Config(List.of(new ConfigEntry(
+                "retention.ms", value, source, false, false, List.of(), ConfigEntry.ConfigType.LONG, "")));
     }
 
     @Test

@@ -78,6 +78,8 @@ class MigrationIT {
         assertThat(page.follow("6. Move")).contains("lines");
         copyLines(ottla, "moved");
 
+        // Kafka has no such setting.
+        page.run("./ottla topic alter orders --config ottla.tier.roll.ms=3600000 --bootstrap $OTTLA");
         page.follow("Go back");
         await().ignoreExceptions()
                 .untilAsserted(() ->

@@ -79,6 +79,15 @@ public final class OffsetHistory {
         return downstream > targetEnd ? targetStart : Math.max(targetStart, downstream);
     }
 
+    /** Whether the copy of this source offset, or of a later one, is certain to lie below the target's start. */
+    public boolean liesBelow(long offset, long targetStart) {
+        return syncs.stream()
+                .filter(sync -> sync.upstream() >= offset)
+                .findFirst()
+                .filter(sync -> sync.downstream() - Math.min(sync.length() - 1, sync.upstream() - offset) < targetStart)
+                .isPresent();
+    }
+
     /** A checkpoint can be more exact than the syncs that remain. It is stale if it lies beyond a later record's copy. */
     private boolean isPlausible(Checkpoint checkpoint) {
         long offset = checkpoint.upstreamOffset();
