@@ -58,6 +58,9 @@ public record Suppress(
                     emitted.record();
                 }
             }
+            if (buffer.needsCommit()) {
+                context.api().commit();
+            }
         };
     }
 

@@ -17,13 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The suppressed updates, in memory. Changes reach the changelog at each commit, as {@link BufferedUpdate} under the table's key. */
 final class SuppressBuffer implements BuiltInStore {
+    /** When so many keys have left since the last commit, the next one is due. */
+    private static final int MAX_LEFT_KEYS = 10_000;
+
     final Map<Bytes, BufferedUpdate> held = new HashMap<>();
     final TreeSet<Bytes> byTime = new TreeSet<>(Comparator.comparingLong(
                     (Bytes key) -> Objects.requireNonNull(held.get(key)).time())
             .thenComparing(Comparator.<Bytes>naturalOrder()));
     long bytes;
     long streamTime = -1;
-    private final Set<Bytes> dirty = new HashSet<>();
+    private Set<Bytes> dirty = new HashSet<>();
     private @Nullable TaskContext task;
     private final String name;
 
@@ -34,6 +37,11 @@ final class SuppressBuffer implements BuiltInStore {
     void put(Bytes key, @Nullable BufferedUpdate update) {
         apply(key, update);
         dirty.add(key);
+    }
+
+    /** Whether the keys that wait for the changelog outgrow the buffer. */
+    boolean needsCommit() {
+        return dirty.size() >= held.size() + MAX_LEFT_KEYS;
     }
 
     private void apply(Bytes key, @Nullable BufferedUpdate update) {
@@ -74,7 +82,7 @@ final class SuppressBuffer implements BuiltInStore {
                 }
             }
         }
-        dirty.clear();
+        dirty = new HashSet<>();
     }
 
     /** The flush of another cache may have brought the key back. */

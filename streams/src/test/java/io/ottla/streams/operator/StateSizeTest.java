@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.streams.task.RunningTask;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.Joined;
@@ -17,6 +22,7 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.SlidingWindows;
+import org.apache.kafka.streams.kstream.Suppressed;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +39,7 @@ import org.rocksdb.RocksDBException;
 class StateSizeTest {
     private static final int FEW_KEYS = 4_000;
     private static final int PROBES = 200;
+    private static final List<String> INPUTS = List.of("other", "in");
 
     /** The smallest object for each key would exceed this. */
     private static final int HEAP_BYTES_PER_KEY = 15;
@@ -98,7 +105,12 @@ class StateSizeTest {
                         Materialized.as(Stores.persistentVersionedKeyValueStore("versions", HOUR.multipliedBy(2)))),
                 String::concat,
                 Joined.<String, String, String>as("late").withGracePeriod(HOUR))),
-        TABLE_JOIN((in, builder) -> in.toTable().join(builder.<String, String>table("other"), String::concat));
+        TABLE_JOIN((in, builder) -> in.toTable().join(builder.<String, String>table("other"), String::concat)),
+        FOREIGN_KEY_JOIN((in, builder) ->
+                in.toTable().join(builder.<String, String>table("other"), (key, value) -> key, String::concat)),
+        /** Its buffer is on the heap, as in Kafka, so it has a limit here. */
+        SUPPRESS((in, builder) ->
+                in.toTable().suppress(Suppressed.untilTimeLimit(HOUR, Suppressed.BufferConfig.maxRecords(1_000))));
 
         @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
         private final BiConsumer<KStream<String, String>, StreamsBuilder> wiring;
@@ -119,36 +131,77 @@ class StateSizeTest {
     @ParameterizedTest
     @EnumSource
     void aRecordCostsTheSameWithTenTimesTheKeys(Operator operator) throws RocksDBException {
-        Cost few = cost(operator, FEW_KEYS);
-        Cost many = cost(operator, 10 * FEW_KEYS);
+        // A suppression asks for a commit only when 10,000 keys have left.
+        int keys = operator == Operator.SUPPRESS ? 3 * FEW_KEYS : FEW_KEYS;
+        Cost few = cost(operator, keys);
+        Cost many = cost(operator, 10 * keys);
 
         assertThat(many.bytesRead()).as("bytes read for a record").isLessThanOrEqualTo(2 * few.bytesRead() + 64);
-        assertThat(many.heapBytes() - few.heapBytes()).as("live heap").isLessThan(9L * FEW_KEYS * HEAP_BYTES_PER_KEY);
+        assertThat(many.heapBytes() - few.heapBytes()).as("live heap").isLessThan(9L * keys * HEAP_BYTES_PER_KEY);
     }
 
     /** The probes come an hour after the first key, so each closes at most the window of one key. */
     private Cost cost(Operator operator, int keys) throws RocksDBException {
-        StreamsBuilder topology = operator.topology();
-        List<String> inputs =
-                topology.build().describe().toString().contains("[other]") ? List.of("other", "in") : List.of("in");
         try (StoreCosts costs = new StoreCosts(folder.resolve("counters" + keys));
-                RunningTask task = RunningTask.start(topology, folder.resolve("task" + keys), SETTINGS)) {
-            feed(task, inputs, keys, START_MS);
-            task.commit();
-            task.sent.clear();
+                Tasks tasks = new Tasks(operator.topology().build(), folder.resolve("tasks" + keys))) {
+            tasks.feed(keys, START_MS);
+            tasks.commit();
             long heapBytes = StoreCosts.liveHeap();
             long laterMs = START_MS + HOUR.toMillis();
-            feed(task, inputs, PROBES, laterMs);
-            return new Cost(costs.bytesReadBy(() -> feed(task, inputs, PROBES, laterMs + PROBES)) / PROBES, heapBytes);
+            tasks.feed(PROBES, laterMs);
+            return new Cost(costs.bytesReadBy(() -> tasks.feed(PROBES, laterMs + PROBES)) / PROBES, heapBytes);
         }
     }
 
-    private static void feed(RunningTask task, List<String> inputs, int keys, long fromMs) {
-        for (int key = 0; key < keys; key++) {
-            for (String input : inputs) {
-                task.pipe(input, "key-" + (1_000_000 + key), "value", fromMs + key);
+    /** A task for each sub-topology. What one sends to the input of another is processed at once. */
+    private static final class Tasks implements AutoCloseable {
+        private final Map<String, RunningTask> byInput = new HashMap<>();
+        private final List<RunningTask> all = new ArrayList<>();
+
+        Tasks(Topology topology, Path folder) {
+            for (var part : topology.describe().subtopologies()) {
+                List<String> inputs = part.nodes().stream()
+                        .flatMap(node -> node instanceof TopologyDescription.Source source
+                                ? source.topicSet().stream()
+                                : Stream.empty())
+                        .map(topic -> INPUTS.contains(topic) ? topic : "app-" + topic)
+                        .toList();
+                RunningTask task = RunningTask.start(topology, inputs.get(0), folder.resolve("" + part.id()), SETTINGS);
+                all.add(task);
+                inputs.forEach(input -> byInput.put(input, task));
             }
-            task.sent.clear();
+        }
+
+        void feed(int keys, long fromMs) {
+            for (int key = 0; key < keys; key++) {
+                for (String input : INPUTS) {
+                    if (byInput.containsKey(input)) {
+                        byInput.get(input).pipe(input, "key-" + (1_000_000 + key), "value", fromMs + key);
+                    }
+                }
+                all.stream().filter(task -> task.task.commitRequested()).forEach(RunningTask::commit);
+                forward();
+            }
+        }
+
+        void commit() {
+            all.forEach(RunningTask::commit);
+            forward();
+        }
+
+        private void forward() {
+            while (all.stream().anyMatch(task -> !task.sent.isEmpty())) {
+                var sent = all.stream().flatMap(task -> task.sent.stream()).toList();
+                all.forEach(task -> task.sent.clear());
+                sent.stream()
+                        .filter(record -> byInput.containsKey(record.topic()))
+                        .forEach(record -> byInput.get(record.topic()).pipe(record));
+            }
+        }
+
+        @Override
+        public void close() {
+            all.forEach(RunningTask::close);
         }
     }
 
