@@ -106,8 +106,19 @@ public abstract sealed class LogMend {
         /** As they are behind the segment. */
         final ProducerStates producers;
 
-        Refill(LogView view, Hole hole, Segment segment, String suffix, List<Hole> rest, ProducerStates producers) {
+        /** Whether the later segments were indexed without its transactions. */
+        final boolean outdatesIndexes;
+
+        Refill(
+                LogView view,
+                Hole hole,
+                Segment segment,
+                String suffix,
+                List<Hole> rest,
+                ProducerStates producers,
+                boolean outdatesIndexes) {
             super(view);
+            this.outdatesIndexes = outdatesIndexes;
             this.hole = hole;
             this.segment = segment;
             this.suffix = suffix;

@@ -4,6 +4,7 @@ import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -127,9 +128,21 @@ final class LogMending {
         }
     }
 
+    /** The next opening then reads these segments. */
+    private void deleteIndexesFrom(long offset) throws IOException {
+        log.replay.deleteSnapshotsAfter(offset);
+        for (int index = log.segments.floorIndex(offset); index < log.segments.size(); index++) {
+            disk.delete(log.segments.get(index).offsets().path());
+        }
+        disk.syncDirectory(log.directory);
+    }
+
     private boolean refill(LogMend.Refill refill) throws IOException {
         if (!log.view().holes().contains(refill.hole)) {
             return false;
+        }
+        if (refill.outdatesIndexes) {
+            deleteIndexesFrom(refill.hole.to());
         }
         long base = refill.segment.baseOffset();
         int before = base < log.segments.firstOffset() ? -1 : log.segments.floorIndex(base);
@@ -148,6 +161,11 @@ final class LogMending {
         log.segments.replace(replacesStump ? before : before + 1, replacesStump ? 1 : 0, filled);
         log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
         log.flush.namesChanged();
+        if (refill.outdatesIndexes) {
+            // No reader may see the new records beside the old transaction indexes.
+            throw new StorageException(log.directory + ": a repair has brought transactions back;"
+                    + " opening the log again to index those from offset " + refill.hole.to());
+        }
         if (refill.rest.isEmpty() && !log.replay.hasSnapshot(refill.hole.to())) {
             // They were rebuilt without the hole's batches.
             log.producers = log.replay.load(log.segments, log.endOffset);

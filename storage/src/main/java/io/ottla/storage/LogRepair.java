@@ -243,8 +243,9 @@ public final class LogRepair {
         boolean contradictsIndexes;
         try {
             int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
-            contradictsIndexes = copy.hasTransactions() && !log.replay.hasSnapshot(hole.to());
-            refill = contradictsIndexes ? Optional.empty() : index(view, hole, base, suffix, bytes, copy.nextOffset());
+            // The later segments are indexed anew only after the whole hole.
+            contradictsIndexes = outdatesIndexes(hole, copy) && copy.nextOffset() < hole.to();
+            refill = contradictsIndexes ? Optional.empty() : index(view, hole, base, suffix, bytes, copy);
         } catch (IOException | RuntimeException failure) {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             throw failure;
@@ -272,6 +273,10 @@ public final class LogRepair {
                 && log.replay.restore(base).isPresent();
     }
 
+    private boolean outdatesIndexes(Hole hole, HoleCopy copy) throws IOException {
+        return copy.hasTransactions() && !log.replay.hasSnapshot(hole.to());
+    }
+
     private int write(Path file, ByteBuffer first, HoleCopy copy) throws IOException {
         int limit = Math.min(log.config.segmentBytes(), MAX_SEGMENT_BYTES);
         int size = 0;
@@ -288,8 +293,9 @@ public final class LogRepair {
     }
 
     /** Makes the indexes of a new file, and forces all. Empty if the log has changed. */
-    private Optional<LogMend.Refill> index(LogView view, Hole hole, long base, String suffix, int bytes, long end)
+    private Optional<LogMend.Refill> index(LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy)
             throws IOException {
+        long end = copy.nextOffset();
         ProducerStates producers = new ProducerStates(log.context.options().maxProducersPerLog());
         if (base >= view.segment(0).baseOffset()
                 && log.replay.snapshotAt(view, base).filter(producers::restore).isEmpty()) {
@@ -313,6 +319,7 @@ public final class LogRepair {
         }
         long undecided = producers.firstUnstableOffset(Long.MAX_VALUE).orElse(end);
         List<Hole> rest = end < hole.to() ? List.of(new Hole(end, hole.to(), undecided)) : List.of();
-        return Optional.of(new LogMend.Refill(view, hole, segment, suffix, rest, producers));
+        return Optional.of(
+                new LogMend.Refill(view, hole, segment, suffix, rest, producers, outdatesIndexes(hole, copy)));
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.producer.AbortedTransaction;
@@ -158,7 +159,10 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
 
         restart();
 
-        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+        assertThatThrownBy(() -> fillAll(offset -> true)).hasMessageContaining("opening the log again");
+        reopen();
+        assertThat(log.view().holes()).isEmpty();
+        assertThat(log.view().abortedTransactions(0, 16)).contains(aborted);
     }
 
     @Test
@@ -240,14 +244,24 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
     }
 
     @Test
-    void aHoleWithTransactionsIsNotFilledIfARecoveryCouldNotKnowThem() throws IOException {
+    void transactionsThatARecoveryCouldNotKnowAreIndexedAnewWhenTheirHoleIsFilled() throws IOException {
         abortAcrossAHole();
         directory.close();
         disk.delete(file(40, SegmentFiles.OFFSET_INDEX));
         disk.delete(file(42, SegmentFiles.SNAPSHOT));
         reopen();
+        roll();
+        Fixture.flush(log);
+        directory.checkpoint();
 
-        assertThat(fillAll(offset -> true)).containsOnly(Outcome.NEEDS_COPY);
+        assertThatThrownBy(() -> fillAll(offset -> true)).hasMessageContaining("opening the log again");
+        disk.powerGone();
+        reopen();
+
+        assertThat(log.view().holes()).isEmpty();
+        assertThat(log.view().abortedTransactions(41, 44).orElseThrow())
+                .extracting(AbortedTransaction::firstOffset)
+                .containsExactly(41L);
     }
 
     @Test
