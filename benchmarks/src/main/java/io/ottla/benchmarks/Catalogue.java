@@ -24,6 +24,7 @@ import io.ottla.benchmarks.mirror.MirrorBench;
 import io.ottla.benchmarks.rest.HttpQueues;
 import io.ottla.benchmarks.rest.RestBench;
 import io.ottla.benchmarks.rig.Refusal;
+import io.ottla.benchmarks.streams.LargeState;
 import io.ottla.benchmarks.streams.StreamsBench;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -66,6 +67,8 @@ final class Catalogue implements Iterable<String> {
         ALL.put("connect", ConnectBench::measure);
         ALL.put("mirror", MirrorBench::measure);
         ALL.put("streams", StreamsBench::speed);
+        ALL.put("streams-large", LargeState::speed);
+        ALL.put("streams-restart", LargeState::restart);
         ALL.put("streams-latency", StreamsBench::latency);
         ALL.put("streams-failover", StreamsBench::failover);
         ALL.put("console", ConsoleBench::measure);

@@ -162,6 +162,7 @@ final class LogMending {
         log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
         log.flush.namesChanged();
         if (refill.outdatesIndexes) {
+            disk.syncDirectory(log.directory);
             // No reader may see the new records beside the old transaction indexes.
             throw new StorageException(log.directory + ": a repair has brought transactions back;"
                     + " opening the log again to index those from offset " + refill.hole.to());

@@ -44,6 +44,12 @@ public final class Application {
         settings.put("probing.rebalance.interval.ms", 60_000);
         // This makes a table's topic its changelog, so that every application id restores from the same topic.
         settings.put("topology.optimization", workload.equals(Topologies.RESTORE) ? "all" : "none");
+        if (workload.equals(Topologies.RESTART)) {
+            settings.put("processing.guarantee", "exactly_once_v2");
+            settings.put("enable.transactional.statestores", true);
+            // The successor need not wait for the end of its predecessor's session.
+            settings.put("group.instance.id", "only");
+        }
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.ByteArraySerde.class);
         // Only the one stream thread counts, so it needs no atomic increment.
@@ -92,6 +98,10 @@ public final class Application {
                         ? restoration(records)
                         : speed(records, Duration.ofMillis(Long.parseLong(words[2]))) + " " + memory.metrics();
             }
+            case "between" -> {
+                await(Long.parseLong(words[1]), Duration.ofDays(1));
+                return speedUntil(Long.parseLong(words[2]), Duration.ofDays(1)) + " " + memory.metrics();
+            }
             case "readiness" -> {
                 try {
                     return readiness(streams);
@@ -113,9 +123,13 @@ public final class Application {
     private String speed(long backlog, Duration limit) throws IOException, InterruptedException {
         await(1, Duration.ofDays(1));
         await(backlog / 10, SETTLING);
+        return speedUntil(backlog - backlog / 10, limit);
+    }
+
+    private String speedUntil(long last, Duration limit) throws IOException, InterruptedException {
         long first = seen.get();
         Usage before = Usage.now();
-        await(backlog - backlog / 10, limit);
+        await(last, limit);
         // The backlog of a smoke run can be gone before the sample begins.
         long records = Math.max(1, seen.get() - first);
         Usage used = Usage.now().since(before);

@@ -16,8 +16,17 @@ record ApplicationProcess(String product, Child process) implements AutoCloseabl
 
     /** Measures the instance on a backlog until the limit, or until it has restored that many records. */
     Map<String, Double> measure(long records, Duration limit) throws IOException {
+        return metrics("measure " + records + " " + limit.toMillis());
+    }
+
+    /** Measures the instance between two counts of the records that it has taken. */
+    Map<String, Double> measureBetween(long from, long to) throws IOException {
+        return metrics("between " + from + " " + to);
+    }
+
+    private Map<String, Double> metrics(String command) throws IOException {
         Map<String, Double> metrics = new LinkedHashMap<>();
-        for (String metric : ask("measure " + records + " " + limit.toMillis()).split(" ")) {
+        for (String metric : ask(command).split(" ")) {
             String[] parts = metric.split("=");
             metrics.put(parts[0], Double.parseDouble(parts[1]));
         }

@@ -21,7 +21,7 @@ final class Libraries {
     static final String PEER = "kafka";
     static final List<String> PRODUCTS = List.of(Run.OTTLA, PEER);
 
-    private static final String PEER_VERSION = "4.3.1";
+    private static final String PEER_VERSION = "4.4.0";
 
     private final Run run;
     private final Broker node;
@@ -53,7 +53,12 @@ final class Libraries {
 
     /** A JVM without an instance yet. The name selects its state folder and its log. */
     ApplicationProcess launch(String product, String workload, String name) throws IOException {
-        Path state = run.work(product + "-" + name);
+        return launch(product, workload, name, name);
+    }
+
+    /** The same, for JVMs that use one state folder in turn. */
+    ApplicationProcess launch(String product, String workload, String folder, String name) throws IOException {
+        Path state = run.work(product + "-" + folder);
         List<String> command = new ArrayList<>(
                 List.of(Child.jdk("java"), "-Xmx1g", "-XX:+UseG1GC", "-XX:-UseDynamicNumberOfCompilerThreads"));
         Collections.addAll(command, LiveMemory.JVM_OPTIONS.split(" "));

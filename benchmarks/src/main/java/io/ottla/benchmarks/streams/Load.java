@@ -32,10 +32,15 @@ final class Load implements AutoCloseable {
 
     private final KafkaProducer<String, byte[]> producer;
     private final KafkaConsumer<byte[], byte[]> consumer;
-    private final byte[] value = new byte[1024];
+    private final byte[] value;
     private long sentUntilMs;
 
     Load(String bootstrap) {
+        this(bootstrap, 1024);
+    }
+
+    Load(String bootstrap, int valueBytes) {
+        value = new byte[valueBytes];
         producer = new KafkaProducer<>(
                 Map.<String, Object>of("bootstrap.servers", bootstrap, "batch.size", 256 << 10, "linger.ms", 2),
                 new StringSerializer(),
@@ -75,6 +80,14 @@ final class Load implements AutoCloseable {
                 .toList();
     }
 
+    /** Sends the steady load, and reads no results. */
+    void sendFor(String input, Duration time) throws InterruptedException {
+        sentUntilMs = System.currentTimeMillis();
+        for (long endMs = sentUntilMs + time.toMillis(); sentUntilMs < endMs; Thread.sleep(2)) {
+            sendWhatIsDue(input);
+        }
+    }
+
     /** Starts the steady load and discards the first results. */
     private void begin(String input, String output) {
         consumer.assign(partitions(output));
@@ -86,12 +99,16 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** Sends one record for each millisecond that has passed, stamped with the time when it was due. */
     private ConsumerRecords<byte[], byte[]> exchange(String input) {
+        sendWhatIsDue(input);
+        return consumer.poll(Duration.ofMillis(2));
+    }
+
+    /** Sends one record for each millisecond that has passed, stamped with the time when it was due. */
+    private void sendWhatIsDue(String input) {
         for (long nowMs = System.currentTimeMillis(); sentUntilMs < nowMs; sentUntilMs++) {
             send(input, sentUntilMs, KEYS);
         }
-        return consumer.poll(Duration.ofMillis(2));
     }
 
     /** Each key occurs once in the measured span, so each record has one result, however late. */

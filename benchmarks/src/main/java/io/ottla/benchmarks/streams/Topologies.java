@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.Joined;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
@@ -24,6 +25,12 @@ import org.apache.kafka.streams.state.Stores;
 final class Topologies {
     static final String FAILOVER = "failover";
     static final String RESTORE = "restore";
+    static final String RESTART = "restart";
+
+    /** These two read the topic of their name. A colon and the number of keys follow it in the workload. */
+    static final String MANY_KEYS = "many-keys";
+
+    static final String FINAL_WINDOWS = "final-windows";
     static final String INPUT = "input";
     static final String TABLE = "table";
     /** The topic that is restored. */
@@ -34,13 +41,28 @@ final class Topologies {
 
     private Topologies() {}
 
-    /** The output goes to the topic {@code ID-out}. {@code count} runs for each record of {@link #INPUT}. */
+    /** The output goes to the topic {@code ID-out}. {@code count} runs for each record of the input. */
     static StreamsBuilder of(String workload, String id, Runnable count) {
         StreamsBuilder builder = new StreamsBuilder();
         String output = id + "-out";
-        switch (workload) {
-            case FAILOVER ->
-                builder.<String, byte[]>stream(id + "-in")
+        String[] words = workload.split(":");
+        switch (words[0]) {
+            case MANY_KEYS ->
+                counted(builder, MANY_KEYS, count)
+                        .groupByKey()
+                        .count()
+                        .toStream()
+                        .to(output, counts());
+            case FINAL_WINDOWS ->
+                counted(builder, FINAL_WINDOWS, count)
+                        .groupByKey()
+                        .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMillis(Long.parseLong(words[1]))))
+                        .emitStrategy(EmitStrategy.onWindowClose())
+                        .count()
+                        .<String>toStream((window, sum) -> window.key())
+                        .to(output, counts());
+            case FAILOVER, RESTART ->
+                counted(builder, id + "-in", count)
                         .toTable(Materialized.<String, byte[], KeyValueStore<Bytes, byte[]>>as("state")
                                 .withCachingDisabled())
                         .toStream()
@@ -53,18 +75,25 @@ final class Topologies {
         return builder;
     }
 
+    private static KStream<String, byte[]> counted(StreamsBuilder builder, String topic, Runnable count) {
+        return builder.<String, byte[]>stream(topic).peek((key, value) -> count.run());
+    }
+
+    private static Produced<String, Long> counts() {
+        return Produced.with(Serdes.String(), Serdes.Long());
+    }
+
     private static void process(String workload, StreamsBuilder builder, Runnable count, String output) {
-        KStream<String, byte[]> input = builder.<String, byte[]>stream(INPUT).peek((key, value) -> count.run());
-        Produced<String, Long> counts = Produced.with(Serdes.String(), Serdes.Long());
+        KStream<String, byte[]> input = counted(builder, INPUT, count);
         switch (workload) {
             case "map" -> input.mapValues(value -> value.clone()).to(output);
-            case "count" -> input.groupByKey().count().toStream().to(output, counts);
+            case "count" -> input.groupByKey().count().toStream().to(output, counts());
             case "window" ->
                 input.groupByKey()
                         .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
                         .count()
                         .<String>toStream((window, sum) -> window.key())
-                        .to(output, counts);
+                        .to(output, counts());
             case "join" ->
                 input.join(builder.<String, byte[]>table(TABLE), (byte[] value, byte[] row) -> row)
                         .to(output);
