@@ -38,6 +38,10 @@ final class CheckpointJob extends FlowJob {
     private final Map<TopicPartition, OffsetHistory> histories = new HashMap<>();
     private final Map<TopicPartition, String> copyIds = new HashMap<>();
     private final Map<Key, Checkpoint> written = new HashMap<>();
+
+    /** The offsets that the groups have from this flow. Before its first commit, a group's oldest known checkpoint stands in. */
+    private final Map<Key, Long> given = new HashMap<>();
+
     private final EpochEnds epochEnds = new EpochEnds(source);
     private Set<String> shares = Set.of();
     private String topicId = "";
@@ -78,6 +82,8 @@ final class CheckpointJob extends FlowJob {
         }
         Set<String> existing = new HashSet<>(groups);
         written.keySet().removeIf(key -> !existing.contains(key.group()));
+        given.keySet().removeIf(key -> !existing.contains(key.group()));
+        written.forEach((key, checkpoint) -> given.putIfAbsent(key, checkpoint.downstreamOffset()));
         var copies = target.topics(name -> true);
         topicId = sameTopic(copies, flow.rules().checkpointTopic(), topicId);
         Map<String, String> sourceIds = new HashMap<>();
@@ -213,7 +219,9 @@ final class CheckpointJob extends FlowJob {
         Map<TopicPartition, OffsetAndMetadata> forward = new HashMap<>();
         for (Checkpoint checkpoint : checkpoints) {
             OffsetAndMetadata offset = present.get(checkpoint.topicPartition());
-            if (offset == null || offset.offset() < checkpoint.downstreamOffset()) {
+            if (offset == null
+                    || offset.offset() < checkpoint.downstreamOffset()
+                    || isVoid(checkpoint, offset.offset())) {
                 forward.put(checkpoint.topicPartition(), checkpoint.offsetAndMetadata());
             }
         }
@@ -225,9 +233,19 @@ final class CheckpointJob extends FlowJob {
             } else if (!forward.isEmpty()) {
                 result(target.admin().alterConsumerGroupOffsets(group, forward).all());
             }
+            forward.forEach((partition, offset) -> given.put(new Key(group, partition), offset.offset()));
         } catch (UnknownMemberIdException | GroupNotEmptyException e) {
             // The group has members on the target, and they own its offsets.
         }
+    }
+
+    /** Whether the group has a higher offset from this flow, and the target has since lost the records that it was for. */
+    private boolean isVoid(Checkpoint next, long present) {
+        return present > next.downstreamOffset()
+                && given.getOrDefault(new Key(next.consumerGroupId(), next.topicPartition()), -1L) == present
+                && histories.entrySet().stream()
+                        .anyMatch(history -> history.getValue().wasCutBelow(present)
+                                && flow.rules().remote(history.getKey()).equals(next.topicPartition()));
     }
 
     /** For a share group, its start offsets. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -27,6 +28,9 @@ final class TopicJob extends FlowJob {
 
     /** The ids of the copies whose settings were synced. A broker creates a missing copy with its defaults. */
     private final Map<String, String> synced = new HashMap<>();
+
+    /** The settings that each copy was last given. */
+    private final Map<String, Map<String, String>> copied = new HashMap<>();
 
     private String sourceId = "";
     private boolean started;
@@ -64,6 +68,7 @@ final class TopicJob extends FlowJob {
                 .collect(Collectors.toSet());
         Map<String, TopicDescription> copies = target.topics(names::contains);
         synced.keySet().retainAll(copies.keySet());
+        copied.keySet().retainAll(copies.keySet());
         boolean syncsConfigs = settings.interval("sync.topic.configs", 600).isPresent();
         originals.forEach((name, original) -> {
             if (flow.rules().loops(name)) {
@@ -125,7 +130,16 @@ final class TopicJob extends FlowJob {
     }
 
     private void syncConfig(String name, String remote) {
-        target.alter(remote, flow.rules().changes(source.config(name), target.config(remote)));
+        Config original = source.config(name);
+        Config copy = target.config(remote);
+        Map<String, String> before = copied.getOrDefault(remote, Map.of());
+        target.alter(remote, flow.rules().changes(original, copy, before));
+        copied.put(remote, flow.rules().wanted(original));
+        List<String> shorter = flow.rules().keptShorter(original, copy, before);
+        if (!shorter.isEmpty()) {
+            throw new KafkaException("the copy keeps less than the source by its own " + String.join(" and ", shorter)
+                    + "; delete that setting there, or name it in config.properties.exclude");
+        }
     }
 
     private void syncAcls() {

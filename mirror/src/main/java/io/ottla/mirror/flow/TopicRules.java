@@ -49,6 +49,9 @@ final class TopicRules implements AutoCloseable {
     /** What links have committed in one cluster means nothing in another. */
     private static final String LINK_OFFSETS = "_ottla_link_offsets";
 
+    /** With this topic the target would run the source's connectors, as soon as their heartbeats are late. */
+    private static final String CONNECT_PLACEMENT = "_ottla-connect-configs-placement";
+
     final ReplicationPolicy policy;
     final GroupFilter groups;
     private final TopicFilter topics;
@@ -87,6 +90,7 @@ final class TopicRules implements AutoCloseable {
         return (heartbeats || topics.shouldReplicateTopic(topic))
                 && !policy.isInternalTopic(topic)
                 && !topic.equals(LINK_OFFSETS)
+                && !remote(topic).equals(CONNECT_PLACEMENT)
                 && !passedTarget(topic);
     }
 
@@ -132,8 +136,12 @@ final class TopicRules implements AutoCloseable {
         return wanted;
     }
 
-    /** The changes that give an existing copy the source's settings. */
-    Collection<AlterConfigOp> changes(Config source, Config target) {
+    /**
+     * The changes that give an existing copy the source's settings.
+     *
+     * @param copied what was wanted for it in the last round
+     */
+    Collection<AlterConfigOp> changes(Config source, Config target, Map<String, String> copied) {
         Map<String, String> wanted = wanted(source);
         List<AlterConfigOp> changes = new ArrayList<>();
         for (ConfigEntry present : target.entries()) {
@@ -149,25 +157,36 @@ final class TopicRules implements AutoCloseable {
                 changes.add(new AlterConfigOp(present, AlterConfigOp.OpType.DELETE));
             }
         }
-        changes.addAll(longerRetention(source, target));
+        longerRetention(source, target).stream()
+                .filter(original -> !mayBeOwn(original, target, copied))
+                .forEach(original -> changes.add(new AlterConfigOp(original, AlterConfigOp.OpType.SET)));
         return changes;
     }
 
+    /** The retention settings in which the copy stays below the source's brokers, because an operator may have set them. */
+    List<String> keptShorter(Config source, Config target, Map<String, String> copied) {
+        return longerRetention(source, target).stream()
+                .filter(original -> mayBeOwn(original, target, copied))
+                .map(ConfigEntry::name)
+                .toList();
+    }
+
+    private static boolean mayBeOwn(ConfigEntry original, Config target, Map<String, String> copied) {
+        ConfigEntry present = target.get(original.name());
+        return original.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
+                && present.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG
+                && !present.value().equals(copied.get(original.name()));
+    }
+
     /** A retention in the file of the source's brokers is not copied. The copy's must not be shorter, or it deletes the copies. */
-    private List<AlterConfigOp> longerRetention(Config source, Config target) {
-        List<AlterConfigOp> changes = new ArrayList<>();
-        for (ConfigEntry original : source.entries()) {
-            ConfigEntry present = target.get(original.name());
-            if (present != null
-                    && isBrokersRetention(original)
-                    && !wanted(source).containsKey(original.name())
-                    && configs.shouldReplicateConfigProperty(original.name())
-                    && limit(original) > limit(present)) {
-                changes.add(new AlterConfigOp(
-                        new ConfigEntry(original.name(), original.value()), AlterConfigOp.OpType.SET));
-            }
-        }
-        return changes;
+    private List<ConfigEntry> longerRetention(Config source, Config target) {
+        return source.entries().stream()
+                .filter(original -> isBrokersRetention(original)
+                        && target.get(original.name()) != null
+                        && !wanted(source).containsKey(original.name())
+                        && configs.shouldReplicateConfigProperty(original.name())
+                        && limit(original) > limit(target.get(original.name())))
+                .toList();
     }
 
     /** Brokers describe a value from {@code log.retention.hours} or {@code log.retention.minutes} as a default. */

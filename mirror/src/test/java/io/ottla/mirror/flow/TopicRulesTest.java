@@ -48,11 +48,20 @@ class TopicRulesTest {
     }
 
     @Test
+    void noCopyActivatesConnectAtTheTarget() {
+        TopicRules identity = new TopicRules(MirrorFileTest.flow(
+                "replication.policy.class=org.apache.kafka.connect.mirror.IdentityReplicationPolicy"));
+        assertThat(identity.copies("_ottla-connect-configs-placement")).isFalse();
+        assertThat(identity.copies("_ottla-connect-configs")).isTrue();
+        assertThat(rules.copies("_ottla-connect-configs-placement")).isTrue();
+    }
+
+    @Test
     void changesOnlySettingsThatDifferAndAreNotExcluded() {
-        assertThat(rules.changes(config("2"), config("1")))
+        assertThat(rules.changes(config("2"), config("1"), Map.of()))
                 .extracting(change -> change.configEntry().name())
                 .containsExactly("retention.ms");
-        assertThat(rules.changes(config("2"), config("2"))).isEmpty();
+        assertThat(rules.changes(config("2"), config("2"), Map.of())).isEmpty();
     }
 
     @ParameterizedTest
@@ -66,10 +75,24 @@ class TopicRulesTest {
     })
     void aCopyKeepsItsRecordsAsLongAsTheSourcesBrokersSay(
             ConfigSource origin, String original, ConfigSource atTarget, String present, String change) {
-        assertThat(rules.changes(retention(origin, original), retention(atTarget, present)).stream()
+        assertThat(rules
+                        .changes(
+                                retention(origin, original),
+                                retention(atTarget, present),
+                                Map.of("retention.ms", "5000"))
+                        .stream()
                         .map(each -> each.opType() + " " + each.configEntry().value())
                         .collect(Collectors.joining()))
                 .isEqualTo(change);
+    }
+
+    @Test
+    void aShorterRetentionThatTheFlowHasNotCopiedStaysAndIsNamed() {
+        Config source = retention(ConfigSource.STATIC_BROKER_CONFIG, "2592000000");
+        Config copy = retention(ConfigSource.DYNAMIC_TOPIC_CONFIG, "5000");
+
+        assertThat(rules.changes(source, copy, Map.of())).isEmpty();
+        assertThat(rules.keptShorter(source, copy, Map.of())).containsExactly("retention.ms");
     }
 
     private static Config retention(ConfigSource source, String value) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class OffsetHistory {
     private final List<OffsetSync> syncs = new ArrayList<>();
     private final int capacity;
+    private long cutAt = Long.MAX_VALUE;
 
     /** A history of at most {@code capacity} syncs, which must be 4 or more. */
     public OffsetHistory(int capacity) {
@@ -22,6 +23,7 @@ public final class OffsetHistory {
     public void add(OffsetSync sync) {
         if (!syncs.isEmpty() && sync.downstream() - sync.length() < last().downstream()) {
             syncs.clear(); // The target was truncated or recreated.
+            cutAt = sync.downstream() - sync.length() + 1;
         }
         while (!syncs.isEmpty() && last().upstream() >= sync.firstUpstream()) {
             syncs.remove(syncs.size() - 1); // These source offsets were copied again.
@@ -86,6 +88,11 @@ public final class OffsetHistory {
                 .findFirst()
                 .filter(sync -> sync.downstream() - Math.min(sync.length() - 1, sync.upstream() - offset) < targetStart)
                 .isPresent();
+    }
+
+    /** Whether the target has lost records below this offset, so that it may stand for another record than it did. */
+    public boolean wasCutBelow(long downstream) {
+        return cutAt < downstream;
     }
 
     /** A checkpoint can be more exact than the syncs that remain. It is stale if it lies beyond a later record's copy. */

@@ -45,6 +45,17 @@ class OffsetHistoryTest {
     }
 
     @Test
+    void knowsWhereTheTargetHasLostRecords() {
+        OffsetHistory history = history(new OffsetSync(99, 199, 100));
+        assertThat(history.wasCutBelow(200)).isFalse();
+
+        history.add(new OffsetSync(99, 169, 50));
+
+        assertThat(history.wasCutBelow(120)).isFalse();
+        assertThat(history.wasCutBelow(121)).isTrue();
+    }
+
+    @Test
     void aGroupAheadOfTheCopyStopsAtItsEnd() {
         assertThat(history(new OffsetSync(9, 19, 10)).translate(500)).hasValue(20);
     }
