@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
@@ -177,8 +179,19 @@ public final class BatchCursor {
 
     /** Whether a batch with the right checksum follows the current one. */
     boolean isNextIntact() throws IOException {
-        BatchCursor behind = new BatchCursor(channel, next, end, LOOKUP_WINDOW);
-        return behind.next() && behind.crcMatches();
+        return intactAt(next).isPresent();
+    }
+
+    /** The leader epoch of the batch behind the current one, if that has the right checksum. */
+    OptionalInt nextLeaderEpoch() throws IOException {
+        Optional<BatchCursor> behind = intactAt(next);
+        return behind.isPresent() ? OptionalInt.of(behind.get().leaderEpoch()) : OptionalInt.empty();
+    }
+
+    /** A cursor on the batch at this position, if that has the right checksum. */
+    Optional<BatchCursor> intactAt(int start) throws IOException {
+        BatchCursor other = new BatchCursor(channel, start, end, LOOKUP_WINDOW);
+        return other.next() && other.crcMatches() ? Optional.of(other) : Optional.empty();
     }
 
     private boolean isBatchHere() throws IOException {

@@ -239,18 +239,24 @@ final class LogLoader {
             this.recoveryPoint = recoveryPoint;
         }
 
-        /** No checksum covers a base offset, and no later batch contradicts the last one's. The checkpoints hold former ends of the log. */
+        /** The checkpoints hold former ends of the log. A clean shutdown that has lost them is believed. */
         @Override
-        public boolean allowsLastGap(long expected, long from, long to) {
-            long watermark = context.checkpoints().highWatermark(partition);
-            if (Math.max(recoveryPoint + 1, watermark) >= to) {
-                return true;
-            }
-            long endWithoutGap = expected + to - from;
-            boolean endedThere =
-                    watermark == endWithoutGap || (recoveryPoint > expected && endsAt(recoveryPoint, endWithoutGap));
-            // A truncation into a gap leaves an end where the next batch begins, but no clean shutdown does.
-            return !endedThere || (endWithoutGap == from && flushedTo != Long.MAX_VALUE);
+        public boolean confirmsEnd(long offset) {
+            DirectoryCheckpoints checkpoints = context.checkpoints();
+            return recoveryPoint + 1 >= offset
+                    || checkpoints.highWatermark(partition) >= offset
+                    || checkpoints.cleanedTo(partition) >= offset
+                    || (recoveryPoint == 0 && flushedTo == Long.MAX_VALUE);
+        }
+
+        @Override
+        public boolean hasEpochs() {
+            return epochsFound.isPresent();
+        }
+
+        @Override
+        public boolean isFlushed(long offset) {
+            return offset <= flushedTo;
         }
 
         @Override

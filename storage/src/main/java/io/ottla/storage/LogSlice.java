@@ -76,6 +76,13 @@ public final class LogSlice {
         return length > 0 && !segment.segment().pageCache().covers(position, position + length);
     }
 
+    /** Whether it has records, and its local log has more behind them. */
+    public boolean endsBeforeLog() {
+        return length > 0
+                && view != null
+                && (segment != view.segment(view.segmentCount() - 1) || position + length < segment.size());
+    }
+
     /**
      * Has the range read into the page cache; waits for the disk. The caller must hold the slice meanwhile.
      *

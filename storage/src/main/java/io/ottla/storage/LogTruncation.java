@@ -182,7 +182,7 @@ final class LogTruncation {
             long endOffset = segment.baseOffset();
             BatchCursor cursor = segment.cursorNear(file.channel(), offset - 1);
             while (cursor.next() && cursor.lastOffset() < offset) {
-                segment.requireRising(offset, cursor.baseOffset() < endOffset);
+                segment.refuseIf(cursor.baseOffset() < endOffset, offset);
                 endOffset = cursor.lastOffset() + 1;
             }
             long end = endOffset;
@@ -190,7 +190,7 @@ final class LogTruncation {
             Optional<Hole> atEnd =
                     holes.stream().filter(hole -> hole.from() == end).findFirst();
             if (atEnd.isEmpty()) {
-                return new Cut(segment.positionOf(file.channel(), offset), end);
+                return new Cut(segment.positionOf(file.channel(), end), end);
             }
             Hole.Damage damage = atEnd.get().damage();
             return new Cut(
@@ -222,7 +222,7 @@ final class LogTruncation {
     private void finish() throws IOException {
         log.flush.namesChanged();
         log.replay.deleteSnapshotsAfter(log.endOffset);
-        log.producers = log.replay.load(log.segments, log.endOffset);
+        log.producers = log.replay.reload(log.segments, log.endOffset);
         long replayedFrom =
                 log.replayedOverHole ? log.startOffset : log.segments.active().baseOffset();
         log.replayedOverHole =

@@ -38,12 +38,22 @@ final class ProducerReplay {
 
     /** The state at this offset, from the log's segments up to it. */
     ProducerStates load(SegmentList segments, long endOffset) throws IOException {
+        return load(segments, endOffset, false);
+    }
+
+    /** The same for an open log. It throws at a damaged batch of the active segment, which a recovery then sets aside. */
+    ProducerStates reload(SegmentList segments, long endOffset) throws IOException {
+        return load(segments, endOffset, true);
+    }
+
+    private ProducerStates load(SegmentList segments, long endOffset, boolean checksActive) throws IOException {
         ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
         long from = Math.max(segments.firstOffset(), restoreNewest(producers, segments.firstOffset(), endOffset));
         for (int index = segments.floorIndex(from); index < segments.size(); index++) {
             if (Math.min(endOffset, segments.nextOffset(index, endOffset)) > from
                     && segments.get(index).baseOffset() < endOffset) {
-                replay(segments.get(index).view(), from, endOffset, producers, bytes -> {});
+                boolean checks = checksActive && index == segments.size() - 1;
+                replay(segments.get(index).view(), from, endOffset, producers, bytes -> {}, checks);
             }
         }
         return producers;
@@ -77,7 +87,7 @@ final class ProducerReplay {
                 }
             }
             for (int index = view.floorIndex(from); from < offset && index <= view.floorIndex(offset - 1); index++) {
-                replay(view.segment(index), from, offset, producers, pace);
+                replay(view.segment(index), from, offset, producers, pace, false);
             }
             return view.isOutdated() ? Optional.empty() : Optional.of(producers);
         } catch (NoSuchFileException | SegmentGoneException meanwhile) {
@@ -177,7 +187,12 @@ final class ProducerReplay {
     }
 
     private static void replay(
-            SegmentView segment, long from, long endOffset, ProducerStates producers, CompactionThrottle pace)
+            SegmentView segment,
+            long from,
+            long endOffset,
+            ProducerStates producers,
+            CompactionThrottle pace,
+            boolean checks)
             throws IOException {
         OpenFile file = segment.acquire();
         try {
@@ -185,6 +200,10 @@ final class ProducerReplay {
             BatchCursor cursor = new BatchCursor(file.channel(), start, segment.size(), BatchCursor.SCAN_WINDOW)
                     .skipping(segment.holes());
             while (cursor.next() && cursor.baseOffset() < endOffset) {
+                if (checks && !cursor.crcMatches()) {
+                    throw new StorageException(segment.segment().log().path()
+                            + ": wrong checksum of the batch at position " + cursor.position());
+                }
                 apply(cursor, producers);
                 pace.moved(cursor.sizeInBytes());
                 if (cursor.lastOffset() + 1 == endOffset) {

@@ -8,6 +8,7 @@ import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +32,19 @@ final class SegmentRecovery {
         /** The file loses its bytes from this position on, where the batch of this offset was due. */
         void before(SegmentView whole, int position, long offset) throws IOException;
 
-        /** Whether the log's last batch may have the offsets {@code [from, to)}, although the one before it ends at {@code expected}. */
-        default boolean allowsLastGap(long expected, long from, long to) {
+        /** Whether the log's other files confirm that it has reached this offset. */
+        default boolean confirmsEnd(long offset) {
             return true;
+        }
+
+        /** Whether the epochs that the recovery began with are those of an intact checkpoint. */
+        default boolean hasEpochs() {
+            return false;
+        }
+
+        /** Whether the checkpoint of the epochs was forced after the records below this offset were written. */
+        default boolean isFlushed(long offset) {
+            return false;
         }
 
         /** The file cannot be read behind the segment's size. Throws, or replaces the file by one that ends there. */
@@ -66,7 +77,8 @@ final class SegmentRecovery {
      * whether it is whole; if not, it has been cut.
      *
      * <p>No checksum covers base offsets, so they have to make sense beside each other. Gaps are no damage: every log may have been compacted once, or be
-     * a copy of one that was, whatever its settings are today.
+     * a copy of one that was, whatever its settings are today. No batch contradicts the last one, so behind a gap that needs a witness. A leader
+     * writes no gap, and a follower fetches the batch again.
      */
     boolean recover(Segment segment, long previousEnd, long nextBase, Cuts cuts) throws IOException {
         int fileBytes = segment.size();
@@ -75,7 +87,10 @@ final class SegmentRecovery {
         OpenFile file = segment.log().acquire();
         try {
             BatchCursor cursor = new BatchCursor(file.channel(), 0, fileBytes, BatchCursor.SCAN_WINDOW);
-            while (cursor.next() && continues(cursor, segment.baseOffset(), nextBase, cuts) && cursor.crcMatches()) {
+            while (cursor.next()
+                    && continues(cursor, segment.baseOffset(), nextBase, cuts)
+                    && cursor.crcMatches()
+                    && takeEpoch(cursor, nextBase, cuts)) {
                 takeIn(cursor, segment);
             }
         } catch (ReadFailedException failure) {
@@ -128,12 +143,34 @@ final class SegmentRecovery {
                         && cursor.lastOffset() - segmentBase <= Integer.MAX_VALUE
                         && !cursor.isContradicted(endOffset)
                         && (nextBase != Long.MAX_VALUE
-                                || cuts.allowsLastGap(endOffset, cursor.baseOffset(), cursor.lastOffset() + 1)
+                                || cuts.confirmsEnd(cursor.lastOffset() + 1)
                                 || cursor.isNextIntact()));
     }
 
+    /**
+     * Notes an epoch that the checkpoint lacks. That file is written before the batch, so only a power failure or a wrong bit leaves one.
+     * A check later writes a wrong one back. Returns false for the log's last batch if nothing tells which it is.
+     */
+    private boolean takeEpoch(BatchCursor cursor, long nextBase, Cuts cuts) throws IOException {
+        int epoch = cursor.leaderEpoch();
+        if (epoch <= epochs.latest().orElse(-1)) {
+            return true;
+        }
+        OptionalInt next = cursor.nextLeaderEpoch();
+        boolean contradicted = next.isPresent()
+                ? next.getAsInt() >= 0 && next.getAsInt() < epoch
+                : cuts.hasEpochs() && cuts.isFlushed(cursor.lastOffset() + 1);
+        if (contradicted) {
+            return true;
+        }
+        if (next.isEmpty() && nextBase == Long.MAX_VALUE && cuts.hasEpochs()) {
+            return false;
+        }
+        epochs = epochs.assign(epoch, cursor.baseOffset());
+        return true;
+    }
+
     private void takeIn(BatchCursor cursor, Segment segment) throws IOException {
-        epochs = addIfNewer(epochs, cursor.leaderEpoch(), cursor.baseOffset());
         Optional<AbortedTransaction> aborted = ProducerReplay.apply(cursor, producers);
         if (aborted.isPresent()) {
             segment.aborted().append(aborted.get());

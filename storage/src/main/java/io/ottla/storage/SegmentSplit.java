@@ -49,7 +49,7 @@ final class SegmentSplit {
         return Objects.requireNonNull(hole.damage());
     }
 
-    /** False where only the offsets of the last batch are in doubt. */
+    /** False where only the offsets or the epoch of the last batch are in doubt. */
     boolean hasDamagedBytes() {
         return !holes.isEmpty();
     }

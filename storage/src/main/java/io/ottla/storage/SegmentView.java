@@ -107,7 +107,7 @@ final class SegmentView {
     /**
      * Where the first batch starts whose last offset is at or past this one; the segment's size when there is none.
      *
-     * @throws StorageException if a batch with a wrong base offset may hold this one; no checksum covers those
+     * @throws StorageException if a batch with wrong offsets may hold this one
      */
     int positionOf(FileChannel channel, long offset) throws IOException {
         int hint = hints.find(offset);
@@ -118,25 +118,31 @@ final class SegmentView {
         BatchCursor cursor = cursorNear(channel, offset - 1, LookupBuffer.get());
         long expected = baseOffset();
         boolean fell = false;
-        while (cursor.next()) {
-            boolean falls = cursor.baseOffset() < expected;
-            if (cursor.lastOffset() >= offset) {
-                requireRising(
-                        offset, falls || (cursor.baseOffset() > offset && (fell || cursor.isContradicted(expected))));
-                return cursor.position();
-            }
-            fell |= falls;
+        int passed = -1;
+        while (cursor.next() && cursor.lastOffset() < offset) {
+            fell |= cursor.baseOffset() < expected;
             expected = Math.max(expected, cursor.lastOffset() + 1);
+            passed = cursor.position();
         }
         requireIntact(cursor);
-        requireRising(offset, fell);
-        return size;
+        int found = Math.min(cursor.position(), size);
+        if (found < size && cursor.baseOffset() <= offset) {
+            refuseIf(cursor.baseOffset() < expected, offset);
+        } else {
+            // No batch has the offset. That is a gap of a compaction only if its neighbours are right.
+            refuseIf(
+                    fell
+                            || (passed >= 0 && cursor.intactAt(passed).isEmpty())
+                            || (found < size && cursor.isContradicted(expected)),
+                    offset);
+        }
+        return found;
     }
 
-    void requireRising(long offset, boolean contradicted) {
+    void refuseIf(boolean contradicted, long offset) {
         if (contradicted) {
             throw new StorageException(
-                    segment.log().path() + ": the offsets of the batches around offset " + offset + " do not rise");
+                    segment.log().path() + ": the offsets of the batches around offset " + offset + " are damaged");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.config.CleanupPolicy;
@@ -105,18 +106,30 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         assertThat(directory.strays().cutTails()).hasSize(1);
     }
 
-    @Test
-    void theWatermarkContradictsTheRaisedOffsetOfAnUnflushedLastBatch() {
+    @ParameterizedTest
+    @ValueSource(ints = {5, 14})
+    void anUnflushedLastBatchWithAWrongOffsetOrEpochIsSetAside(int at) {
         Path file = file(30, SegmentFiles.LOG);
         int flushedBytes = disk.content(file).length;
         Fixture.appendMany(log, 1);
-        commitAll();
-        directory.checkpoint();
-        damage(file, bytes -> bytes.put(flushedBytes + 5, (byte) 1));
-        disk.processGone();
+        damage(file, bytes -> bytes.put(flushedBytes + at, (byte) 1));
         reopen();
 
         assertThat(log.view().logEndOffset()).isEqualTo(END);
+        assertThat(disk.files()).anyMatch(kept -> kept.getParent().toString().endsWith("-stray"));
+    }
+
+    /** Bytes 12 to 15 of a batch are its leader epoch. */
+    @ParameterizedTest
+    @ValueSource(ints = {30, 35, 39})
+    void aWrongEpochOfOneBatchDoesNotOverruleTheCheckpoint(int offset) {
+        log.startLeaderEpoch(4);
+        List<EpochStart> epochs = log.view().epochStarts();
+        flip(offset, 15, 64);
+        reopen();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(END);
+        assertThat(log.view().epochOf(offset)).hasValue(epochs.get(0).epoch());
     }
 
     @Test
@@ -136,6 +149,17 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         List<Path> kept = directory.strays().cutTails();
         assertThat(disk.content(SegmentFiles.path(kept.get(0), END, SegmentFiles.LOG)))
                 .hasSize(allBytes - flushedBytes);
+    }
+
+    /** Bytes 43 to 50 of a batch are its producer's id. */
+    @Test
+    void aTruncationBuildsNoProducerFromADamagedBatch() {
+        flip(32, 43, 0x80);
+
+        assertThatThrownBy(() -> log.truncateTo(38)).hasMessageContaining("wrong checksum");
+        reopen();
+
+        assertThat(log.view().holes()).extracting(Hole::from).containsExactly(32L);
     }
 
     @Test

@@ -48,6 +48,8 @@ class DamagedFilesTest extends LogFixture {
     @CsvSource({"5, -1, 1", "5, 16, 11", "5, 70, 11", "0, -1, 11", "11, -1, 12"})
     void aGapIsBelievedUnlessTheNextBatchContradictsIt(long nextOffset, int damagedByte, long endOffset) {
         follow(at(0, 1, batch("a")), at(10, 1, batch("b")), at(11, 1, batch("c")));
+        commitAll();
+        directory.checkpoint();
         damage(LOG, bytes -> {
             bytes.putLong(2 * BATCH_BYTES, nextOffset);
             if (damagedByte >= 0) {

@@ -56,6 +56,24 @@ class LogRepairTest extends DamagedLogFixture {
         }
     }
 
+    /** Bytes 23 to 26 of a batch tell how many offsets it has. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noReaderSkipsTheRestOfABatchThatSeemsShorter(boolean isLastOfSegment) {
+        roll();
+        Fixture.append(log, Fixture.batch("a", "b", "c", "d"));
+        if (isLastOfSegment) {
+            roll();
+        }
+        Fixture.appendMany(log, 1);
+        roll();
+        commitAll();
+        damage(file(END, SegmentFiles.LOG), bytes -> bytes.put(26, (byte) 1));
+
+        assertThatThrownBy(() -> log.view().read(END + 2, 10_000, END + 5, true))
+                .isInstanceOf(StorageException.class);
+    }
+
     @Test
     void aHoleThatNobodyCanFillDoesNotKeepALaterOneOpen() throws IOException {
         flip(3, 65, 1);

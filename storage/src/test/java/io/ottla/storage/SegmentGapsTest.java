@@ -30,6 +30,8 @@ class SegmentGapsTest {
         log.truncateTo(offset);
         assertThat(log.view().logEndOffset()).isEqualTo(2);
         replicateIntoNewSegment(21);
+        log.updateHighWatermark(22);
+        directory.checkpoint();
 
         assertThat(recovered()).containsExactly("0=v", "1=v", "21=v");
     }

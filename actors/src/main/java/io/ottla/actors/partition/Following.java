@@ -38,6 +38,9 @@ final class Following extends OnlineReplica {
     /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
     private boolean owesFetch;
 
+    /** What the log was last aligned by, under this leader. */
+    private @Nullable Remedy lastCut;
+
     /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
     private boolean comparesStart;
     /** Why the last that the leader sent could not be appended, or null; that is logged once. */
@@ -120,6 +123,7 @@ final class Following extends OnlineReplica {
 
     private void closeFeed() {
         role = null;
+        lastCut = null;
         replica.handle().setFollowerLag(0);
         replica.handle().setFollowerStatus(null);
         feed.close();
@@ -189,6 +193,15 @@ final class Following extends OnlineReplica {
     /** Undoes what the leader does not have; what is left may be less than was committed, where the leader's election was unclean. */
     private void heal(Remedy remedy) {
         long endBefore = log.view().logEndOffset();
+        if (remedy.equals(lastCut) && remedy instanceof Remedy.CutTo cut) {
+            // This leader has sent all that lies above. It checks its segment when the same offset is asked for again.
+            log.discardFrom(cut.offset());
+            publish();
+            noteTrouble("the leader's batches from offset " + cut.offset() + " on contradict its own log");
+            feed.fetchLater(position());
+            return;
+        }
+        lastCut = remedy;
         if (remedy instanceof Remedy.CutTo cut) {
             log.truncateTo(cut.offset());
         } else if (remedy instanceof Remedy.RestartAt restart) {

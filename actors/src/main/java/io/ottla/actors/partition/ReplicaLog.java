@@ -149,6 +149,12 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
+    /** Cuts records that the leader has sent itself, so none is set aside. */
+    void discardFrom(long offset) {
+        log.truncateTo(offset);
+        cutCopy();
+    }
+
     @Override
     public void restartAt(long offset) {
         log.cuts().restartAt(offset, committedTo(), replica.nowMs());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.SegmentFiles;
@@ -70,6 +71,24 @@ class DamagedFollowerTest {
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
 
         assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void aLeaderThatDisownsItsBatchesAgainFillsNoDiskWithThem() {
+        ScriptedReplica replica = new ScriptedReplica(disk, CONFIG);
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+
+        for (int round = 0; round < 5; round++) {
+            replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(3), 9, 0));
+            replica.pass(10_000);
+            replica.tell(new Partition.FromLeader(
+                    replica, Errors.NONE, new EpochEndOffset(2, 3), MemoryRecords.EMPTY, 9, 0));
+            replica.pass(10_000);
+        }
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(3);
+        assertThat(strays().map(Path::getParent).distinct()).hasSize(1);
+        assertThat(replica.handle().followerStatus().trouble().reason()).contains("contradict");
     }
 
     @Test

@@ -30,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,27 @@ class DamagedReplicasTest {
             awaitRepaired(nodes, whole);
             assertThat(segment(nodes, 1, 0).getParent().getParent())
                     .isDirectoryContaining(folder -> folder.toString().endsWith("-stray"));
+        }
+    }
+
+    /** The leader has just written the segment, and takes it for cached. Its last batch moves from offset 29 to 31. */
+    @Test
+    void aNewReplicaCopiesNoGapThatAWrongOffsetMakes() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            nodes.start(1, 2, 3);
+            fill(nodes, "delete");
+            byte[] whole = content(nodes, 1);
+            nodes.stop(3);
+            Utils.delete(segment(nodes, 3, 0).getParent().toFile());
+            try (RandomAccessFile open =
+                    new RandomAccessFile(segment(nodes, 1, 20).toFile(), "rw")) {
+                open.seek(open.length() / 10 * 9);
+                open.writeLong(31);
+            }
+
+            nodes.start(3);
+
+            awaitRepaired(nodes, whole);
         }
     }
 

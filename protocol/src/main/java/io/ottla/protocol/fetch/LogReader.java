@@ -24,7 +24,11 @@ import org.apache.kafka.common.requests.FetchResponse;
 final class LogReader {
     private final ColdReads cold;
 
-    LogReader(LogDirs directories) {
+    /** A follower keeps a wrong offset for good, and cannot tell one from a gap. So what it catches up on is always checked. */
+    private final boolean forFollowers;
+
+    LogReader(LogDirs directories, boolean forFollowers) {
+        this.forFollowers = forFollowers;
         cold = new ColdReads(directories);
     }
 
@@ -139,7 +143,7 @@ final class LogReader {
     }
 
     private Optional<PartitionRead> withRecords(Wanted wanted, PartitionRead result, LogSlice slice) {
-        if (slice.isCold() && !wanted.isCached()) {
+        if ((slice.isCold() || (forFollowers && slice.endsBeforeLog())) && !wanted.isCached()) {
             slice.release();
             return load(wanted, result);
         }

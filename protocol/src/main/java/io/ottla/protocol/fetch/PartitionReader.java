@@ -30,7 +30,7 @@ public final class PartitionReader {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
         this.near = new NearReplicas(broker);
-        this.logs = new LogReader(broker.logDirs());
+        this.logs = new LogReader(broker.logDirs(), false);
     }
 
     /** Reads what there is now. */

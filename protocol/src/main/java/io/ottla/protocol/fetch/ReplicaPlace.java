@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicaPlace implements FollowerSession {
     private static final long NOTHING_TOLD = -1;
+    private static final int REFUSALS_OF_DAMAGE = 2;
 
     private final ReplicaSession session;
     private final AtomicBoolean queued = new AtomicBoolean();
@@ -24,6 +25,7 @@ final class ReplicaPlace implements FollowerSession {
     private boolean unreported;
     private boolean sentRecords;
     private int refusals;
+    private long cutTo = -1;
     private long toldHighWatermark = NOTHING_TOLD;
     private long toldLogStart = NOTHING_TOLD;
 
@@ -49,6 +51,10 @@ final class ReplicaPlace implements FollowerSession {
     void moveTo(FetchPosition next, long followersLogStart) {
         boolean isRefused = sentRecords && next.offset() == position.offset() && next.maxBytes() != Follower.NO_ROOM;
         refusals = isRefused ? refusals + 1 : 0;
+        if (next.offset() < position.offset()) {
+            refusals = next.offset() == cutTo ? REFUSALS_OF_DAMAGE : 0;
+            cutTo = next.offset();
+        }
         sentRecords = false;
         position = next;
         logStartOffset = followersLogStart;
@@ -60,9 +66,9 @@ final class ReplicaPlace implements FollowerSession {
         }
     }
 
-    /** Whether the follower has asked again and again for records that it was sent. It does so when their checksum is wrong. */
+    /** Whether the follower has asked again and again for records that it was sent. It does so when their checksum, offsets or epoch are wrong. */
     boolean refusesRecords() {
-        return refusals >= 2;
+        return refusals >= REFUSALS_OF_DAMAGE;
     }
 
     /** Whether the leader has yet to be told where the follower is. */

@@ -31,7 +31,7 @@ public final class ReplicaReader {
     public ReplicaReader(Broker broker) {
         this.broker = broker;
         this.replicas = new Replicas(broker.partitions());
-        this.logs = new LogReader(broker.logDirs());
+        this.logs = new LogReader(broker.logDirs(), true);
         this.throttle = new ReplicationThrottle(
                 ReplicationThrottle.Side.LEADER,
                 broker.nodeId(),
