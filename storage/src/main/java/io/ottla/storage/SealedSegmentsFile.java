@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * The file in which a log notes what its segments must hold (safety rule R11).
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
  * cut 1500                 a truncation has ended the log here, within a hole
  * gap 5000000000           the segment before this offset may end earlier
  * damage 0 4096 8192 5 9   a segment's offset, its damaged bytes, and the offsets that they held
- * end
+ * end 2771840183           the checksum of the lines before
  * </pre>
  *
  * Its name ends like that of a temporary file, so older versions delete it when they open the log. They do not keep it true.
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
 final class SealedSegmentsFile {
     static final String NAME = "sealed-segments" + AtomicFile.TEMPORARY;
 
-    private static final String END = "end\n";
+    private static final Pattern END = Pattern.compile("(?m)^end ?(\\d*)\n\\z");
 
     private final Disk disk;
     private final Path file;
@@ -80,6 +83,11 @@ final class SealedSegmentsFile {
             return new Content(start, others, gaps, damaged, aborts, covered(), cuts);
         }
 
+        /** For a damaged file. By a wrong size a segment would be set aside, and by a wrong position overwritten. */
+        Content withoutBytes() {
+            return new Content(start, Set.of(), gaps, List.of(), aborts, lost, cuts);
+        }
+
         Content withCuts(Set<Long> all) {
             return new Content(start, whole, gaps, damaged, aborts, lost, all);
         }
@@ -94,12 +102,22 @@ final class SealedSegmentsFile {
     Optional<Content> read() throws IOException {
         try {
             String text = StandardCharsets.UTF_8.decode(Io.readFile(disk, file)).toString();
-            return Optional.of(text)
-                    .filter(all -> all.endsWith(END) && all.indexOf(0) < 0)
-                    .map(SealedSegmentsFile::parse);
+            Matcher end = END.matcher(text);
+            if (!end.find() || text.indexOf(0) >= 0) {
+                return Optional.empty();
+            }
+            Content content = parse(text);
+            return Optional.of(
+                    end.group(1).equals(checksum(text.substring(0, end.start()))) ? content : content.withoutBytes());
         } catch (NoSuchFileException | NumberFormatException | IndexOutOfBoundsException unusable) {
             return Optional.empty();
         }
+    }
+
+    private static String checksum(CharSequence lines) {
+        CRC32C crc = new CRC32C();
+        crc.update(lines.toString().getBytes(StandardCharsets.UTF_8));
+        return Long.toString(crc.getValue());
     }
 
     private static Content parse(String text) {
@@ -153,7 +171,7 @@ final class SealedSegmentsFile {
         AtomicFile.replace(
                 disk,
                 file,
-                StandardCharsets.UTF_8.encode(text + END),
+                StandardCharsets.UTF_8.encode(text + "end " + checksum(text) + "\n"),
                 !content.gaps().isEmpty()
                         || !content.damaged().isEmpty()
                         || !content.lost().isEmpty()

@@ -10,6 +10,7 @@ import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.FileAccess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -72,6 +73,18 @@ class LogRepairTest extends DamagedLogFixture {
 
         assertThatThrownBy(() -> log.view().read(END + 2, 10_000, END + 5, true))
                 .isInstanceOf(StorageException.class);
+    }
+
+    @Test
+    void aWrongDigitInTheNotedSizesCostsNoSegment() {
+        directory.close();
+        Path noted = file(0, SegmentFiles.LOG).resolveSibling(SealedSegmentsFile.NAME);
+        String text = new String(disk.content(noted), StandardCharsets.UTF_8);
+        disk.setContent(noted, text.replaceFirst("whole 0 \\d", "whole 0 0").getBytes(StandardCharsets.UTF_8));
+
+        reopen();
+
+        assertWhole();
     }
 
     @Test

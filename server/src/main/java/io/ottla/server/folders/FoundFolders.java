@@ -262,7 +262,7 @@ public record FoundFolders(
                 throw StartFailure.failed(
                         one.folder() + " belongs to cluster " + one.meta().clusterId() + ", but "
                                 + formatted.get(0).folder() + " to cluster " + first.clusterId()
-                                + ": name only folders of one node");
+                                + ": name only folders of one node, or correct a damaged meta.properties");
             }
             if (one.meta().nodeId() != wantedNodeId.orElse(first.nodeId())) {
                 throw StartFailure.failed(one.folder() + " belongs to node "

@@ -44,7 +44,8 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
         } catch (IOException | IllegalArgumentException e) {
             throw StartFailure.failed(
                     "cannot read " + file + " (" + e.getMessage() + "): restore it from a backup, or choose an empty"
-                            + " folder with --data",
+                            + " folder with --data. For a log directory, correct the line, or empty the directory and"
+                            + " name it with --replaced-log-dir",
                     e);
         }
     }
