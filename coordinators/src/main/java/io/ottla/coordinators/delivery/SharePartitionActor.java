@@ -285,7 +285,7 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
                 && view.log().lastStableOffset() < view.log().highWatermark()
                 && rules.get().committedOnly();
         Optional<Stall> atLimit =
-                tally.flatMap(counted -> fetches.atLimit(counted, partition.oldestHolder(), behindLimit, nowMs));
+                tally.flatMap(counted -> fetches.atLimit(counted, partition::oldestHolder, behindLimit, nowMs));
         handle.show(new SharePartitionHandle.Shown(
                 tally,
                 letters.written(),

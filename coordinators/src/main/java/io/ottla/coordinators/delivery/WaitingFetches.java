@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +121,7 @@ final class WaitingFetches {
     }
 
     /** The stall of a partition whose limit has kept new records back for a while. */
-    Optional<Stall> atLimit(DeliveryTally tally, Optional<String> holder, boolean behindLimit, long nowMs) {
+    Optional<Stall> atLimit(DeliveryTally tally, Supplier<Optional<String>> holder, boolean behindLimit, long nowMs) {
         if (!behindLimit || finished != tally.startOffset() + tally.complete()) {
             finished = tally.startOffset() + tally.complete();
             movedAtMs = nowMs;
@@ -130,7 +131,7 @@ final class WaitingFetches {
                 : Optional.of(new Stall(
                         "new records wait behind its limit of records in flight: " + tally.held() + " are held and "
                                 + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset()
-                                + holder.map(" and is held by "::concat).orElse(""),
+                                + holder.get().map(" and is held by "::concat).orElse(""),
                         movedAtMs));
     }
 }

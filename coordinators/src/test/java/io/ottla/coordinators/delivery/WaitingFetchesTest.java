@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.coordinators.delivery.state.DeliveryTally;
 import io.ottla.coordinators.delivery.state.Stall;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WaitingFetchesTest {
     private static final long MINUTE_MS = 60_000;
-    private static final Optional<String> HOLDER = Optional.of("worker-1");
+    private static final Supplier<Optional<String>> HOLDER = () -> Optional.of("worker-1");
 
     private final WaitingFetches fetches = new WaitingFetches(null, null);
 

@@ -86,6 +86,25 @@ final class InFlight {
         if (from > last) {
             return;
         }
+        if (from == end) {
+            append(new Run(from, last, noted(change.apply(Standing.NEW))));
+        } else {
+            replace(from, last, change);
+        }
+        while (!runs.isEmpty() && runs.firstEntry().getValue().state().isFinal()) {
+            start = runs.pollFirstEntry().getValue().last() + 1;
+        }
+    }
+
+    /** Most deliveries are first ones, and each of their batches comes here. */
+    private void append(Run next) {
+        Map.Entry<Long, Run> last = runs.lastEntry();
+        long first = last != null && last.getValue().standing().equals(next.standing()) ? last.getKey() : next.first();
+        runs.put(first, new Run(first, next.last(), next.standing()));
+        end = next.last() + 1;
+    }
+
+    private void replace(long from, long last, UnaryOperator<Standing> change) {
         if (last >= end) {
             runs.put(end, new Run(end, last, Standing.NEW));
             end = last + 1;
@@ -95,9 +114,6 @@ final class InFlight {
         runs.subMap(from, true, last, true)
                 .replaceAll((offset, run) -> new Run(run.first(), run.last(), noted(change.apply(run.standing()))));
         join(from, last + 1);
-        while (!runs.isEmpty() && runs.firstEntry().getValue().state().isFinal()) {
-            start = runs.pollFirstEntry().getValue().last() + 1;
-        }
     }
 
     private Standing noted(Standing standing) {
