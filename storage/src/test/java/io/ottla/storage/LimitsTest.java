@@ -83,6 +83,8 @@ class LimitsTest extends LogFixture {
         follow(at(100, 1, batch("b")));
         long far = (long) Integer.MAX_VALUE + over;
         follow(at(far, 1, batchAt(NOW + 1, "c")));
+        commitAll();
+        directory.checkpoint();
         reopen();
 
         assertThat(log.view().segmentCount()).isEqualTo(over > 0 ? 2 : 1);
