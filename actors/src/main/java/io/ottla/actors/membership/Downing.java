@@ -294,6 +294,9 @@ final class Downing {
 
     /** Makes it unreachable for this node at once and for good, so that it is removed without waiting for missed heartbeats. */
     private void quarantine(MemberAt subject) {
+        // It will not count as unreachable for long enough. Yet it must hear of the quarantine as soon as the network
+        // is back (M4).
+        reconnects.replace(subject);
         if (core.context().getSystem().classicSystem() instanceof ExtendedActorSystem system
                 && system.provider() instanceof RemoteActorRefProvider remote) {
             remote.transport()

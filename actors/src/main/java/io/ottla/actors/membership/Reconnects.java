@@ -32,7 +32,8 @@ final class Reconnects {
         }
     }
 
-    private void replace(MemberAt member) {
+    /** Replaces the connections to a member now. */
+    void replace(MemberAt member) {
         try {
             ArteryConnections.replace(core.context().getSystem(), core.wire().addressOf(member.address()));
         } catch (ReflectiveOperationException failure) {
