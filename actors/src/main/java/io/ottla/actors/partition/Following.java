@@ -13,6 +13,7 @@ import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import java.util.Objects;
+import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -193,11 +194,12 @@ final class Following extends OnlineReplica {
     /** Undoes what the leader does not have; what is left may be less than was committed, where the leader's election was unclean. */
     private void heal(Remedy remedy) {
         long endBefore = log.view().logEndOffset();
-        if (remedy.equals(lastCut) && remedy instanceof Remedy.CutTo cut) {
-            // This leader has sent all that lies above. It checks its segment when the same offset is asked for again.
-            log.discardFrom(cut.offset());
+        OptionalLong contradicted = FollowerState.contradictedFrom(lastCut, remedy);
+        if (contradicted.isPresent()) {
+            // The leader checks its segment when the same offset is asked for again.
+            log.discardFrom(contradicted.getAsLong());
             publish();
-            noteTrouble("the leader's batches from offset " + cut.offset() + " on contradict its own log");
+            noteTrouble("the leader's batches from offset " + contradicted.getAsLong() + " on contradict its own log");
             feed.fetchLater(position());
             return;
         }

@@ -1,6 +1,8 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.storage.EpochEndOffset;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reconciles a follower's log with the leader's: the next fetch offset, and where to truncate if the logs diverge
@@ -64,6 +66,18 @@ public final class FollowerState {
             return new Remedy.RestartAt(leaderStart);
         }
         return log.endOffset() > leaderEnd ? cut(log, leaderEnd) : new Remedy.Nothing();
+    }
+
+    /**
+     * The offset from which a leader's batches contradict its own log. That shows when it asks for the same cut twice in a row,
+     * because it has sent all that lies above the cut itself.
+     *
+     * @param last what the log was last aligned by, under this leader
+     */
+    public static OptionalLong contradictedFrom(@Nullable Remedy last, Remedy next) {
+        return next.equals(last) && next instanceof Remedy.CutTo cut
+                ? OptionalLong.of(cut.offset())
+                : OptionalLong.empty();
     }
 
     /**

@@ -45,6 +45,17 @@ class FollowerStateTest {
         assertThat(FollowerState.onOutOfRange(ModelLog.of(1, 1), 0, 5)).isEqualTo(new Remedy.Nothing());
     }
 
+    @Test
+    void takesOnlyTheSameCutTwiceForAContradiction() {
+        Remedy cut = new Remedy.CutTo(3);
+
+        assertThat(FollowerState.contradictedFrom(cut, new Remedy.CutTo(3))).hasValue(3);
+        assertThat(FollowerState.contradictedFrom(null, cut)).isEmpty();
+        assertThat(FollowerState.contradictedFrom(cut, new Remedy.CutTo(2))).isEmpty();
+        assertThat(FollowerState.contradictedFrom(new Remedy.RestartAt(3), new Remedy.RestartAt(3)))
+                .isEmpty();
+    }
+
     /** Two logs that share a beginning: after at most one round for each epoch the follower has what they share, and no more. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
