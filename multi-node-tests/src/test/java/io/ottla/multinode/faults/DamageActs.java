@@ -2,15 +2,22 @@ package io.ottla.multinode.faults;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Sealed segments are damaged. Readers get every record all the same, and the replicas are repaired (safety rule R11). */
 final class DamageActs {
     private static final int BLOCK_BYTES = 4_096;
+
+    /** A batch's offset, length, leader epoch and magic byte, which its checksum does not cover. */
+    private static final int UNCHECKED_BYTES = 17;
 
     private DamageActs() {}
 
@@ -19,6 +26,7 @@ final class DamageActs {
         EMPTIED,
         SHORTENED,
         FLIPPED,
+        FLIPPED_IN_HEADER,
         ZEROED
     }
 
@@ -31,7 +39,7 @@ final class DamageActs {
     }
 
     static void flipBit(Scene scene, int victim) {
-        damageLeader(scene, victim, Damage.FLIPPED);
+        damageLeader(scene, victim, scene.random().nextBoolean() ? Damage.FLIPPED : Damage.FLIPPED_IN_HEADER);
     }
 
     static void zeroBlock(Scene scene, int victim) {
@@ -63,12 +71,15 @@ final class DamageActs {
         try {
             FileTime modified = Files.getLastModifiedTime(segment);
             byte[] bytes = Files.readAllBytes(segment);
-            int at = (int) (scene.random().nextDouble() * bytes.length);
+            int at = damage == Damage.FLIPPED_IN_HEADER
+                    ? inHeader(scene, bytes)
+                    : (int) (scene.random().nextDouble() * bytes.length);
             scene.note(damage + " at " + at + ": " + segment);
             switch (damage) {
                 case EMPTIED, REMOVED -> bytes = new byte[0];
                 case SHORTENED -> bytes = Arrays.copyOf(bytes, at);
-                case FLIPPED -> bytes[at] ^= (byte) (1 << scene.random().nextInt(Byte.SIZE));
+                case FLIPPED, FLIPPED_IN_HEADER ->
+                    bytes[at] ^= (byte) (1 << scene.random().nextInt(Byte.SIZE));
                 case ZEROED -> Arrays.fill(bytes, at, Math.min(bytes.length, at + BLOCK_BYTES), (byte) 0);
             }
             Files.setLastModifiedTime(Files.write(segment, bytes), modified);
@@ -78,5 +89,16 @@ final class DamageActs {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot damage " + segment, e);
         }
+    }
+
+    private static int inHeader(Scene scene, byte[] segment) {
+        List<Integer> starts = new ArrayList<>();
+        int start = 0;
+        for (RecordBatch batch :
+                MemoryRecords.readableRecords(ByteBuffer.wrap(segment)).batches()) {
+            starts.add(start);
+            start += batch.sizeInBytes();
+        }
+        return scene.anyOf(starts) + scene.random().nextInt(UNCHECKED_BYTES);
     }
 }
