@@ -7,6 +7,9 @@ public interface BuiltInStore extends StateStore {
     /** Writes, logs and reports all updates that a cache holds back. */
     default void flushCache() {}
 
+    /** Drops what a cache has kept of a custom byte store, which others may change from now on. */
+    default void forgetKeptValues() {}
+
     /** Whether a flush may forward records. */
     default boolean dirty() {
         return false;

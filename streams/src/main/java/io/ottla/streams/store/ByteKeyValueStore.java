@@ -21,8 +21,8 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
         super(name, data);
     }
 
-    /** Returns whether the store ever evicts. */
-    boolean reportEvictions(Consumer<Bytes> listener) {
+    @Override
+    public boolean reportEvictions(Consumer<Bytes> listener) {
         evictions = listener;
         return evicts();
     }

@@ -8,7 +8,7 @@ import org.apache.kafka.streams.processor.StateStoreContext;
 import org.jspecify.annotations.Nullable;
 
 /** The life cycle that all built-in byte stores share. */
-abstract class ByteStore implements StateStore {
+abstract class ByteStore implements StateStore, ByteLayer {
     /** The top layer, which all writes pass. */
     final SortedBytes data;
 
@@ -58,9 +58,14 @@ abstract class ByteStore implements StateStore {
         }
     }
 
-    /** Runs writes that need not be readable before the last is done. */
-    void batch(Runnable writes) {
-        exclusively(() -> data.batch(writes));
+    @Override
+    public boolean isCustom() {
+        return false;
+    }
+
+    @Override
+    public void restoreTogether(RecordRestoreCallback callback, Runnable restores) {
+        exclusively(() -> data.batch(restores));
     }
 
     /** Runs a batch of writes. A store whose readers write too keeps them out meanwhile. */
@@ -73,8 +78,8 @@ abstract class ByteStore implements StateStore {
         return transactional && CommittedReads.active() ? base : data;
     }
 
-    /** Runs writes that must be readable but must not survive a crash. */
-    void stage(Runnable writes) {
+    @Override
+    public void stage(Runnable writes) {
         if (spilled == null) {
             writes.run();
         } else {
@@ -82,7 +87,8 @@ abstract class ByteStore implements StateStore {
         }
     }
 
-    void persistStaged() {
+    @Override
+    public void persistStaged() {
         if (spilled != null) {
             spilled.persist();
         }
@@ -92,24 +98,25 @@ abstract class ByteStore implements StateStore {
         return base instanceof MemoryBytes memory && memory.evicts();
     }
 
-    void setTransactional(boolean value) {
+    /** In a store that evicts, a waiting write could not push another entry out. */
+    @Override
+    public boolean canBeTransactional() {
+        return !evicts();
+    }
+
+    @Override
+    public void setTransactional(boolean value) {
         transactional = value;
         transaction.hold(value);
     }
 
-    boolean isTransactional() {
+    @Override
+    public boolean isTransactional() {
         return transactional;
     }
 
-    /** Adds the offset of the transaction's last changelog record to it, if the store must not get a record twice. */
-    void noteLastOffset(long offset) {}
-
-    /** The last offset that {@link #noteLastOffset} has recorded, or -1. */
-    long lastNotedOffset() {
-        return -1;
-    }
-
-    void commitTransaction() {
+    @Override
+    public void commitTransaction() {
         exclusively(transaction::persist);
     }
 

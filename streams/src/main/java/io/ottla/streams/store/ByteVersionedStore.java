@@ -65,14 +65,14 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
 
     /** A write that is replayed onto later ones can have another effect than at first. */
     @Override
-    void noteLastOffset(long offset) {
+    public void noteLastOffset(long offset) {
         if (approximateNumUncommittedBytes() > 0) {
             saveCounter(LAST_OFFSET, offset);
         }
     }
 
     @Override
-    long lastNotedOffset() {
+    public long lastNotedOffset() {
         return counter(LAST_OFFSET, -1);
     }
 

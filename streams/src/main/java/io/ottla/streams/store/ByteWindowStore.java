@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import java.util.OptionalInt;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -50,8 +51,9 @@ class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[
     }
 
     /** The number of the last duplicate. It survives restarts, so a new duplicate never replaces an old one. */
-    int sequence() {
-        return sequence;
+    @Override
+    public OptionalInt lastDuplicate() {
+        return OptionalInt.of(sequence);
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.apache.kafka.streams.processor.RecordContext;
 public final class CacheBudget {
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong windowBytes = new AtomicLong();
+    final KeptValues kept = new KeptValues();
     private volatile long limit;
 
     private UnaryOperator<RecordContext> trim = UnaryOperator.identity();
@@ -35,8 +36,11 @@ public final class CacheBudget {
         return windowBytes.addAndGet(bytes);
     }
 
-    boolean exceeded() {
-        return used.get() > limit;
+    /** Drops the kept values that no longer fit. Returns whether the updates alone exceed the limit. */
+    boolean makeRoom() {
+        long room = limit - used.get();
+        kept.shrinkTo(room);
+        return room < 0;
     }
 
     /** Sets what the caches keep of the record that caused an update. Call it before they are used. */

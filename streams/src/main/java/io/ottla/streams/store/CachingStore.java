@@ -29,6 +29,9 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     /** Only for a cache above a custom byte store. */
     private @Nullable Overlay<S, R> overlay;
 
+    /** Names this store's values in {@link KeptValues}. */
+    private volatile Object keptToken = new Object();
+
     private @Nullable FlushListener<F, V> listener;
     private boolean sendOldValues;
 
@@ -42,6 +45,8 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     /** An empty byte store of the same kind on the heap, in which nothing expires. */
     abstract S newIndex();
+
+    abstract Bytes keyOf(R address);
 
     abstract byte[] changelogKey(R address);
 
@@ -59,7 +64,7 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
                             Sensor.RecordingLevel.DEBUG)
                     .range("hit-ratio");
             cache = new WriteCache<>(this, task.cacheBudget(), task.meters().cachedBytes, hits);
-            overlay = inner instanceof ByteStore ? null : new Overlay<>(inner, this::newIndex, this::putInto);
+            overlay = layer.isCustom() ? new Overlay<>(inner, this::newIndex, this::putInto) : null;
         }
     }
 
@@ -70,20 +75,61 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     @Override
     public byte @Nullable [] read(R address) {
-        if (CommittedReads.active()) {
-            return fromInner(getFrom(committedBytes(), address));
+        return fromInner(getFrom(CommittedReads.active() ? committedBytes() : inner, address));
+    }
+
+    /** Whether a cache keeps what a processor has read from a custom byte store, as Kafka's does for this kind of store. */
+    boolean keepsReads() {
+        return false;
+    }
+
+    @Override
+    public byte @Nullable [] lookUpBelow(R address) {
+        if (overlay == null || task == null) {
+            return read(address);
         }
-        return fromInner(
-                overlay == null ? getFrom(inner, address) : overlay.get(address, () -> getFrom(inner, address)));
+        byte[] value = task.cacheBudget().kept.get(keptToken, address);
+        if (value == null) {
+            value = read(address);
+            if (keepsReads() && currentRecord() != null) {
+                keep(address, value);
+            }
+        }
+        return value;
     }
 
     @Override
     public void write(R address, byte @Nullable [] value) {
-        if (overlay == null) {
-            putInto(inner, address, format.convert(value, stored));
-        } else {
-            overlay.put(address, format.convert(value, stored));
+        putInto(inner, address, format.convert(value, stored));
+        keep(address, value);
+    }
+
+    private void keep(R address, byte @Nullable [] value) {
+        if (overlay != null && task != null) {
+            CacheBudget budget = task.cacheBudget();
+            budget.kept.put(keptToken, address, keyOf(address).get().length, value);
+            budget.makeRoom();
         }
+    }
+
+    @Override
+    public void forgetKeptValues() {
+        if (overlay != null) {
+            keptToken = new Object();
+        }
+    }
+
+    @Override
+    public boolean show(R address, byte @Nullable [] value) {
+        if (overlay != null) {
+            overlay.show(address, format.convert(value, stored));
+        }
+        return overlay != null;
+    }
+
+    @Override
+    public void hide(R address) {
+        Objects.requireNonNull(overlay).hide(address);
     }
 
     byte @Nullable [] fromInner(byte @Nullable [] value) {
@@ -127,7 +173,7 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
     }
 
     /** Writes a value, or deletes for null. The key was serialized with the headers from {@link #headersFor}. */
-    void update(R address, Bytes key, @Nullable V value, Headers headers) {
+    void update(R address, @Nullable V value, Headers headers) {
         byte[] raw = encode(value, headers);
         if (cache == null) {
             write(address, raw);
@@ -135,13 +181,13 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
             return;
         }
         // Set here and not in init(), so that restored windows expire without delay.
-        if (task != null && inner instanceof SegmentedStore segmented) {
-            segmented.delayExpiry(task.cacheBudget());
+        if (task != null) {
+            layer.delayExpiry(task.cacheBudget());
         }
         RecordContext origin = currentRecord();
         cache.put(
                 address,
-                key.get().length,
+                keyOf(address).get().length,
                 raw,
                 value == null && format.hasHeaders ? withHeaders(origin, headers) : origin);
         written(headers);
@@ -185,13 +231,13 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     /** A built-in byte store knows the calling thread's level by itself. */
     private S committedBytes() {
-        return inner instanceof ByteStore ? inner : CommittedReads.viewOfBytes(inner);
+        return layer.isCustom() ? CommittedReads.viewOfBytes(inner) : inner;
     }
 
     /** Makes the cached updates visible below the cache. Returns how many values the byte store does not count. */
     long spillAndCount() {
         spill();
-        return overlay == null || CommittedReads.active() ? 0 : overlay.stagedValues();
+        return overlay == null || CommittedReads.active() ? 0 : overlay.shownValues();
     }
 
     private void spill() {
@@ -216,22 +262,12 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
 
     @Override
     public void stage(Runnable writes) {
-        if (overlay != null) {
-            overlay.stage(writes);
-        } else if (inner instanceof ByteStore builtIn) {
-            builtIn.stage(writes);
-        } else {
-            writes.run();
-        }
+        layer.stage(writes);
     }
 
     @Override
     public void persistStaged() {
-        if (overlay != null) {
-            overlay.persist();
-        } else if (inner instanceof ByteStore builtIn) {
-            builtIn.persistStaged();
-        }
+        layer.persistStaged();
     }
 
     @Override

@@ -3,10 +3,9 @@ package io.ottla.streams.store;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -30,14 +29,14 @@ final class Overlay<S, R> {
 
     private static final byte[] DELETED = {};
 
-    private final Map<R, Optional<byte[]>> staged = new LinkedHashMap<>();
+    /** Whether each shown update has a value. */
+    private final Map<R, Boolean> shown = new HashMap<>();
+
     private final S store;
     private final Supplier<S> newIndex;
     private final Writer<S, R> writer;
     /** Answers the same reads as the store. Its values have one more byte, so that deletions can be empty. */
     private S index;
-
-    private volatile boolean staging;
 
     Overlay(S store, Supplier<S> newIndex, Writer<S, R> writer) {
         this.store = store;
@@ -46,51 +45,28 @@ final class Overlay<S, R> {
         index = newIndex.get();
     }
 
-    /** Keeps these writes out of the store until {@link #persist}. The caller excludes other writers. */
-    void stage(Runnable writes) {
-        staging = true;
-        try {
-            writes.run();
-        } finally {
-            staging = false;
-        }
+    synchronized void show(R address, byte @Nullable [] value) {
+        shown.put(address, value != null);
+        writer.put(index, address, value == null ? DELETED : Arrays.copyOf(value, value.length + 1));
     }
 
-    synchronized void put(R address, byte @Nullable [] value) {
-        if (staging) {
-            // The store gets them in the order of their last change.
-            staged.remove(address);
-            staged.put(address, Optional.ofNullable(value));
-            writer.put(index, address, value == null ? DELETED : Arrays.copyOf(value, value.length + 1));
-        } else {
-            writer.put(store, address, value);
-            if (staged.remove(address) != null) {
-                writer.put(index, address, null);
-            }
-        }
-    }
-
-    synchronized byte @Nullable [] get(R address, Supplier<byte @Nullable []> stored) {
-        Optional<byte[]> value = staged.get(address);
-        return value == null ? stored.get() : value.orElse(null);
-    }
-
-    synchronized void persist() {
-        if (!staged.isEmpty()) {
-            staged.forEach((address, value) -> writer.put(store, address, value.orElse(null)));
-            staged.clear();
+    synchronized void hide(R address) {
+        shown.remove(address);
+        if (shown.isEmpty()) {
             index = newIndex.get();
+        } else {
+            writer.put(index, address, null);
         }
     }
 
-    synchronized long stagedValues() {
-        return staged.values().stream().filter(Optional::isPresent).count();
+    synchronized long shownValues() {
+        return shown.values().stream().filter(hasValue -> hasValue).count();
     }
 
     /** Each entry comes once. They come in the given order if the store returns its own in that order. */
     synchronized <A> KeyValueIterator<A, byte[]> scan(
             Function<S, KeyValueIterator<A, byte[]>> read, Comparator<A> order) {
-        if (staged.isEmpty()) {
+        if (shown.isEmpty()) {
             return read.apply(store);
         }
         NavigableMap<A, byte[]> newer = new TreeMap<>(order);

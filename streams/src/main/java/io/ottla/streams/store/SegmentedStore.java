@@ -116,16 +116,16 @@ abstract class SegmentedStore extends ByteStore {
         return hold.isRevealed();
     }
 
-    /** From now on, entries stay readable for as long as a cache of this budget would hold them. */
-    void delayExpiry(CacheBudget budget) {
+    @Override
+    public void delayExpiry(CacheBudget budget) {
         if (cacheAbove == null) {
             threadBytesSeen = budget.countWindowBytes(0);
         }
         cacheAbove = budget;
     }
 
-    /** Whether a time is past the retention, even if its entries are still readable. */
-    boolean pastRetention(long time) {
+    @Override
+    public boolean pastRetention(long time) {
         return time <= streamTime - retentionMs;
     }
 

@@ -43,7 +43,7 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
 
     TypedKeyValueStore(KeyValueStore<Bytes, byte[]> inner, StoreOptions options) {
         super(inner, options);
-        evicts = inner instanceof ByteKeyValueStore builtIn && builtIn.reportEvictions(evicted::add);
+        evicts = layer.reportEvictions(evicted::add);
     }
 
     /** Logs evictions with the next write, because a query thread can cause them and must not send. */
@@ -71,6 +71,16 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
     }
 
     @Override
+    boolean keepsReads() {
+        return true;
+    }
+
+    @Override
+    Bytes keyOf(Bytes key) {
+        return key;
+    }
+
+    @Override
     byte[] changelogKey(Bytes key) {
         return key.get();
     }
@@ -90,7 +100,7 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         long began = meters.start();
         Headers headers = headersFor(value);
         Bytes raw = rawKey(key, headers);
-        update(raw, raw, value, headers);
+        update(raw, value, headers);
         meters.stop("put", began);
     }
 
@@ -101,7 +111,7 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         Bytes raw = rawKey(key, headers);
         V old = cached() ? decode(lookUpBytes(raw)) : putIfAbsentBelow(raw, value, headers);
         if (old == null && cached()) {
-            update(raw, raw, value, headers);
+            update(raw, value, headers);
         }
         meters.stop("put-if-absent", began);
         return old;
@@ -151,7 +161,7 @@ class TypedKeyValueStore<K, V> extends CachingStore<KeyValueStore<Bytes, byte[]>
         V old;
         if (cached()) {
             old = decode(lookUpBytes(raw));
-            update(raw, raw, null, headers);
+            update(raw, null, headers);
         } else {
             byte[] deleted = inner.delete(raw);
             writtenBelow(raw, null, headers);

@@ -40,8 +40,7 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
 
     @Override
     public boolean expired(Windowed<Bytes> address) {
-        return inner instanceof SegmentedStore builtIn
-                && builtIn.pastRetention(address.window().end());
+        return layer.pastRetention(address.window().end());
     }
 
     @Override
@@ -57,6 +56,11 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
     @Override
     SessionStore<Bytes, byte[]> newIndex() {
         return new ByteSessionStore(name(), false, Long.MAX_VALUE);
+    }
+
+    @Override
+    Bytes keyOf(Windowed<Bytes> address) {
+        return address.key();
     }
 
     @Override
@@ -77,7 +81,7 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
         Bytes raw = rawKey(session.key(), headers);
         Window window =
                 new SessionWindow(session.window().start(), session.window().end());
-        update(new Windowed<>(raw, window), raw, value, headers);
+        update(new Windowed<>(raw, window), value, headers);
         meters.stop(value == null ? "remove" : "put", began);
     }
 

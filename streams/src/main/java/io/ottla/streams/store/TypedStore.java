@@ -39,6 +39,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     private static final Header[] NO_HEADERS = {};
 
     final S inner;
+    final ByteLayer layer;
     final StoreOptions options;
     /** The format of the values that processors see. */
     final ValueFormat format = ValueFormat.of(this);
@@ -59,6 +60,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
 
     TypedStore(S inner, StoreOptions options) {
         this.inner = inner;
+        this.layer = ByteLayer.of(inner);
         this.options = options;
         stored = inner instanceof VersionedBytesStore ? format : format.storedIn(inner);
     }
@@ -108,6 +110,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
             @Override
             public void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
                 long began = meters.start();
+                forgetKeptValues();
                 callback.restore(key, stored.encode(value, timestamp, headers), timestamp, headers);
                 if (logsPosition) {
                     position.restore(PositionFormat.positionIn(headers));
@@ -120,10 +123,8 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
                 // A versioned store reads its own writes, and a position must not run ahead of its data.
                 if (inner instanceof VersionedBytesStore || logsPosition) {
                     restores.run();
-                } else if (inner instanceof ByteStore builtIn) {
-                    builtIn.batch(restores);
                 } else {
-                    callback.together(restores);
+                    layer.restoreTogether(callback, restores);
                 }
             }
         };
@@ -233,7 +234,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
                 || (query instanceof TimestampedKeyQuery<?, ?> stamped && stamped.isSkipCache())
                 || (query instanceof TimestampedKeyWithHeadersQuery<?, ?> whole && whole.isSkipCache());
         boolean committed = config.getIsolationLevel() == IsolationLevel.READ_COMMITTED;
-        Position seen = committed && isTransactional()
+        Position seen = committed && layer.isTransactional()
                 ? position.committed()
                 : committed || skipsCache ? positionBelowCache() : position.reached;
         Position reached = seen.copy().merge(customPosition());
@@ -255,7 +256,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     /** A custom byte store may keep a position across restarts. */
     private @Nullable Position customPosition() {
         try {
-            return inner instanceof ByteStore ? null : inner.getPosition();
+            return layer.isCustom() ? inner.getPosition() : null;
         } catch (UnsupportedOperationException keepsNone) {
             return null;
         }
@@ -281,49 +282,42 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
         long start = meters.start();
         inner.commit(changelogOffsets);
-        position.save(isTransactional() ? position.committed() : position.reached);
+        position.save(layer.isTransactional() ? position.committed() : position.reached);
         meters.committed(start);
     }
 
     @Override
     public boolean hasCustomBytes() {
-        return !(inner instanceof ByteStore);
+        return layer.isCustom();
     }
 
     @Override
     public void beginTransactions() {
-        if (inner instanceof ByteStore builtIn && !builtIn.evicts()) {
+        if (layer.canBeTransactional()) {
             position.commit();
-            builtIn.setTransactional(true);
+            layer.setTransactional(true);
         }
     }
 
-    /** In a store that evicts, a waiting write could not push another entry out. */
     @Override
     public boolean canBeTransactional() {
-        return inner instanceof ByteStore builtIn && !builtIn.evicts();
-    }
-
-    private boolean isTransactional() {
-        return inner instanceof ByteStore builtIn && builtIn.isTransactional();
+        return layer.canBeTransactional();
     }
 
     @Override
     public void noteLastOffset(long offset) {
-        if (inner instanceof ByteStore builtIn) {
-            builtIn.noteLastOffset(offset);
-        }
+        layer.noteLastOffset(offset);
     }
 
     @Override
     public long lastNotedOffset() {
-        return inner instanceof ByteStore builtIn ? builtIn.lastNotedOffset() : -1;
+        return layer.lastNotedOffset();
     }
 
     @Override
     public void commitTransaction() {
-        if (inner instanceof ByteStore builtIn && builtIn.isTransactional()) {
-            builtIn.commitTransaction();
+        if (layer.isTransactional()) {
+            layer.commitTransaction();
             position.commit();
         }
     }
@@ -331,9 +325,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     @Override
     public void endTransactions() {
         commitTransaction();
-        if (inner instanceof ByteStore builtIn) {
-            builtIn.setTransactional(false);
-        }
+        layer.setTransactional(false);
     }
 
     @Override

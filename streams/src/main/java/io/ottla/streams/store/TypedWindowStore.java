@@ -46,8 +46,7 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
 
     @Override
     public boolean expired(Windowed<Bytes> address) {
-        return inner instanceof SegmentedStore builtIn
-                && builtIn.pastRetention(address.window().start());
+        return layer.pastRetention(address.window().start());
     }
 
     @Override
@@ -62,10 +61,14 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     }
 
     @Override
+    Bytes keyOf(Windowed<Bytes> address) {
+        return address.key();
+    }
+
+    @Override
     byte[] changelogKey(Windowed<Bytes> address) {
         if (shape.retainDuplicates()) {
-            sequence =
-                    inner instanceof ByteWindowStore builtIn ? builtIn.sequence() : (sequence + 1) & Integer.MAX_VALUE;
+            sequence = layer.lastDuplicate().orElse((sequence + 1) & Integer.MAX_VALUE);
         }
         return ChangelogKeys.ofWindow(address.key(), address.window().start(), sequence);
     }
@@ -80,7 +83,7 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
         long began = meters.start();
         Headers headers = headersFor(value);
         Bytes raw = rawKey(key, headers);
-        update(ByteWindowStore.windowed(raw, start, shape.windowSize()), raw, value, headers);
+        update(ByteWindowStore.windowed(raw, start, shape.windowSize()), value, headers);
         meters.stop("put", began);
     }
 

@@ -21,7 +21,20 @@ final class WriteCache<R> {
     interface Backing<R> {
         byte @Nullable [] read(R key);
 
+        /** Reads for a look-up that has missed the updates. */
+        default byte @Nullable [] lookUpBelow(R key) {
+            return read(key);
+        }
+
         void write(R key, byte @Nullable [] value);
+
+        /** Shows an update to range reads without a write to the store. Returns false if the store stages writes instead. */
+        default boolean show(R key, byte @Nullable [] value) {
+            return false;
+        }
+
+        /** The store has the update that was shown. */
+        default void hide(R key) {}
         /** An expired entry is not reported as the old value of an update. */
         default boolean expired(R key) {
             return false;
@@ -45,6 +58,12 @@ final class WriteCache<R> {
 
         /** Whether the store lacks the latest value. */
         boolean unwritten;
+
+        /** Whether range reads have seen it beside the store. */
+        boolean shown;
+
+        /** Whether the store may have a value although the old value is null. */
+        boolean mayBeStored;
 
         byte @Nullable [] value;
         byte @Nullable [] oldValue;
@@ -92,7 +111,7 @@ final class WriteCache<R> {
             hits += update == null ? 0 : 1;
             hitRatio.record((double) hits / reads);
         }
-        return update == null ? store.read(key) : update.value;
+        return update == null ? store.lookUpBelow(key) : update.value;
     }
 
     void put(R key, int keyBytes, byte @Nullable [] value, @Nullable RecordContext origin) {
@@ -112,7 +131,7 @@ final class WriteCache<R> {
                 changed.add(update);
             }
         }
-        if (budget.exceeded()) {
+        if (budget.makeRoom()) {
             flush();
         }
     }
@@ -139,8 +158,17 @@ final class WriteCache<R> {
     synchronized void spill() {
         if (!changed.isEmpty()) {
             changed.sort(Comparator.comparingLong(update -> update.sequence));
-            store.stage(() -> changed.forEach(update -> write(update, true)));
+            store.stage(() -> changed.forEach(this::spill));
             changed.clear();
+        }
+    }
+
+    private void spill(Update<R> update) {
+        if (update.unwritten && store.show(update.key, update.value)) {
+            update.unwritten = false;
+            update.shown = true;
+        } else {
+            write(update, true);
         }
     }
 
@@ -150,12 +178,17 @@ final class WriteCache<R> {
         }
         R key = update.key;
         if (keepOldValue && !update.oldValueKnown) {
-            update.oldValue = store.expired(key) ? null : store.read(key);
+            update.mayBeStored = store.expired(key);
+            update.oldValue = update.mayBeStored ? null : store.read(key);
             update.oldValueKnown = true;
         }
         // Where updates are forwarded, deleting an absent entry must not advance the stream time of the store.
-        if (update.value != null || update.oldValue != null || !store.needsOldValue(null) || store.read(key) != null) {
+        if (update.value != null
+                || update.oldValue != null
+                || !store.needsOldValue(null)
+                || (update.mayBeStored && store.read(key) != null)) {
             store.write(key, update.value);
+            update.mayBeStored = true;
         }
         update.unwritten = false;
     }
@@ -175,7 +208,11 @@ final class WriteCache<R> {
         }
         Iterator<Update<R>> oldest = updates.values().iterator();
         Update<R> update = oldest.next();
+        update.unwritten |= update.shown;
         write(update, store.needsOldValue(update.value));
+        if (update.shown) {
+            store.hide(update.key);
+        }
         oldest.remove();
         account(-update.bytes);
         return update;

@@ -3,6 +3,7 @@ package io.ottla.streams.task;
 import io.ottla.streams.store.BuiltInStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.streams.processor.StateStore;
 
 /** The transactions of a task's stores (KIP-892). Without {@code enable.transactional.statestores} it does nothing. */
@@ -36,6 +37,20 @@ public final class StoreTransactions {
         context.builtIn.forEach(BuiltInStore::endTransactions);
     }
 
+    /** Names the last changelog record of a store's transaction, before that is applied. */
+    public void noteLastOffset(String store, long offset) {
+        unwrapped(store).ifPresent(own -> own.noteLastOffset(offset));
+    }
+
+    /** The last changelog record that a store's files are known to hold, or -1. */
+    public long lastNotedOffset(String store) {
+        return unwrapped(store).map(BuiltInStore::lastNotedOffset).orElse(-1L);
+    }
+
+    private Optional<BuiltInStore> unwrapped(String store) {
+        return Optional.ofNullable(context.unwrapped.get(store));
+    }
+
     /** The heap of the writes that wait. */
     public long uncommittedBytes() {
         long bytes = 0;
@@ -57,7 +72,9 @@ public final class StoreTransactions {
     public List<String> storesWithUnsafeFiles() {
         return context.stores.entrySet().stream()
                 .filter(named -> named.getValue().persistent())
-                .filter(named -> !(named.getValue() instanceof BuiltInStore own && own.canBeTransactional())
+                .filter(named -> unwrapped(named.getKey())
+                                .filter(BuiltInStore::canBeTransactional)
+                                .isEmpty()
                         || context.changelogTopic(named.getKey()) == null)
                 .map(Map.Entry::getKey)
                 .toList();

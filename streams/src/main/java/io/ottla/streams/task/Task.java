@@ -60,7 +60,11 @@ public final class Task {
             store.init(context, store);
         });
         context.foreign.putAll(context.stores);
-        context.builtIn.forEach(own -> context.foreign.remove(own.name(), own));
+        for (BuiltInStore own : context.builtIn) {
+            if (context.foreign.remove(own.name(), own)) {
+                context.unwrapped.put(own.name(), own);
+            }
+        }
     }
 
     /** The metrics of the task. */
@@ -344,7 +348,8 @@ public final class Task {
     /** Flushes the stores of the application, also those below a built-in one. Only they can tell in a test. */
     public void flushCustomStores() {
         context.stores.forEach((name, store) -> {
-            if (!(store instanceof BuiltInStore own) || own.hasCustomBytes()) {
+            BuiltInStore own = context.unwrapped.get(name);
+            if (own == null || own.hasCustomBytes()) {
                 store.commit(Map.of());
             }
         });
@@ -380,6 +385,7 @@ public final class Task {
         }
         started.clear();
         context.reset();
+        context.builtIn.forEach(BuiltInStore::forgetKeptValues);
         context.meters.removeNodes();
         if (failure != null) {
             throw failure;

@@ -33,6 +33,9 @@ public class TaskContext extends BaseContext implements StoreContext {
     final Map<String, StateStore> stores = new LinkedHashMap<>();
     final List<BuiltInStore> builtIn = new ArrayList<>();
 
+    /** Those of them that the application has not wrapped, by name. */
+    final Map<String, BuiltInStore> unwrapped = new HashMap<>();
+
     /** The stores that the application has written or wrapped. */
     final Map<String, StateStore> foreign = new LinkedHashMap<>();
 

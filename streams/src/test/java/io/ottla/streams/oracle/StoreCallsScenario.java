@@ -58,8 +58,6 @@ public final class StoreCallsScenario {
             "hashCode",
             "toString");
 
-    private static final Set<String> WRITES = Set.of("put", "putAll", "putIfAbsent", "delete", "remove");
-
     private final List<String> calls = new ArrayList<>();
     private final StreamsBuilder builder = new StreamsBuilder();
     private final KStream<String, String> in = builder.stream("in");
@@ -146,30 +144,25 @@ public final class StoreCallsScenario {
         return proxy(
                 type,
                 (self, method, arguments) -> method.getName().equals("get")
-                        ? recording(kind, builtIn.get(), !cached)
+                        ? recording(kind, builtIn.get())
                         : call(builtIn, method, arguments));
     }
 
     private StoreBuilder<?> wrapping(StoreBuilder<?> builtIn) {
         return proxy(StoreBuilder.class, (self, method, arguments) -> switch (method.getName()) {
-            case "build" -> recording(KeyValueStore.class, builtIn.build(), true);
+            case "build" -> recording(KeyValueStore.class, builtIn.build());
             case "equals" -> self == arguments[0];
             default -> call(builtIn, method, arguments);
         });
     }
 
-    /** Kafka's cache also keeps what was read, and ours does not. So below a cache the reads are not compared. */
-    private Object recording(Class<?> kind, StateStore store, boolean withReads) {
+    private Object recording(Class<?> kind, StateStore store) {
         return proxy(kind, (self, method, arguments) -> {
-            if (!QUESTIONS.contains(method.getName()) && (withReads || !isRead(method))) {
+            if (!QUESTIONS.contains(method.getName())) {
                 calls.add(method.getName() + describe(arguments == null ? new Object[0] : arguments));
             }
             return method.getName().equals("equals") ? self == arguments[0] : call(store, method, arguments);
         });
-    }
-
-    private static boolean isRead(Method method) {
-        return method.getDeclaringClass() != StateStore.class && !WRITES.contains(method.getName());
     }
 
     private static String describe(Object[] arguments) {
@@ -204,6 +197,8 @@ public final class StoreCallsScenario {
             store.delete("x");
             store.range("a", "z").close();
             store.all().close();
+            store.get("absent");
+            store.get("y");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.RunningTask;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
@@ -51,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CustomStoreTest {
     private static final Duration DAY = Duration.ofDays(1);
     private final List<String> writes = new ArrayList<>();
+    private int reads;
 
     @TempDir
     Path folder;
@@ -69,6 +72,7 @@ class CustomStoreTest {
             if (List.of("put", "remove").contains(method.getName())) {
                 writes.add(method.getName());
             }
+            reads += method.getName().equals("get") ? 1 : 0;
             try {
                 return switch (method.getName()) {
                     case "managesOffsets" -> true;
@@ -152,6 +156,45 @@ class CustomStoreTest {
             assertThat(writes).hasSize(3);
             assertThat(RunningTask.texts(store.all())).containsExactly("b=newer", "c=old", "d=new");
         }
+    }
+
+    @Test
+    void aCacheSavesLookUpsUntilTheStoreIsRestoredOrItsTaskStops() {
+        try (var task = table()) {
+            KeyValueStore<String, String> store = task.store("s");
+            store.put("k", "written");
+            task.commit();
+            assertThat(store.get("k")).isEqualTo("written");
+            assertThat(reads).isZero();
+
+            task.task.restore(
+                    "s",
+                    List.of(new ConsumerRecord<>("changelog", 0, 0, "k".getBytes(UTF_8), "restored".getBytes(UTF_8))));
+            assertThat(store.get("k")).isEqualTo("restored");
+
+            store.put("k", "again");
+            task.commit();
+            task.task.stop();
+            reads = 0;
+            assertThat(store.get("k")).isEqualTo("again");
+            assertThat(reads).isOne();
+        }
+    }
+
+    @Test
+    void keptValuesTakeOnlyTheRoomThatUpdatesLeave() {
+        CacheBudget budget = new CacheBudget(100_000);
+        for (int key = 0; key < 1_000; key++) {
+            budget.kept.put(this, key, 4, new byte[1_000]);
+            assertThat(budget.makeRoom()).isFalse();
+        }
+        assertThat(IntStream.range(0, 1_000).filter(key -> budget.kept.get(this, key) != null))
+                .hasSizeBetween(50, 100)
+                .allMatch(key -> key >= 900);
+
+        budget.add(100_001);
+        assertThat(budget.makeRoom()).isTrue();
+        assertThat(budget.kept.get(this, 999)).isNull();
     }
 
     @Test

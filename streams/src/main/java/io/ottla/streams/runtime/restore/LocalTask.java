@@ -3,7 +3,6 @@ package io.ottla.streams.runtime.restore;
 import io.ottla.streams.metrics.MetricsRegistry;
 import io.ottla.streams.runtime.Failures;
 import io.ottla.streams.runtime.Instance;
-import io.ottla.streams.store.BuiltInStore;
 import io.ottla.streams.store.CacheBudget;
 import io.ottla.streams.store.DamagedStoreException;
 import io.ottla.streams.task.Placement;
@@ -173,7 +172,7 @@ public final class LocalTask implements TaskHost {
         if (!store.managesOffsets()) {
             return Math.max(
                     saved.getOrDefault(changelog, 0L),
-                    store instanceof BuiltInStore own ? own.lastNotedOffset() + 1 : 0);
+                    core().transactions().lastNotedOffset(Objects.requireNonNull(changelogs.get(changelog))) + 1);
         }
         Long last = store.committedOffset(changelog);
         return last == null ? 0 : Math.max(0, last + 1);
@@ -282,11 +281,7 @@ public final class LocalTask implements TaskHost {
     /** Notes that everything in the stores is committed. */
     public void afterCommit() {
         loggedSinceCommit = false;
-        for (TopicPartition changelog : changelogs.keySet()) {
-            if (storeOf(changelog) instanceof BuiltInStore own) {
-                own.noteLastOffset(position(changelog) - 1);
-            }
-        }
+        changelogs.forEach((changelog, store) -> core().transactions().noteLastOffset(store, position(changelog) - 1));
         core().afterCommit();
     }
 
