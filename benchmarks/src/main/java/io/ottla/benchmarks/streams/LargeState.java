@@ -34,16 +34,17 @@ public final class LargeState {
         LargeState bench = new LargeState(run);
         for (String workload : workloads) {
             if (workload.equals(Topologies.MANY_KEYS)) {
-                bench.compare(workload, keys, keys + keys / 5);
+                bench.compare(workload, keys, keys, keys + keys / 5);
             } else {
-                // The sample closes three windows, and ends with a tenth of the fourth.
-                bench.compare(workload, keys / 10, keys / 10 * 3 + keys / 100);
+                // The first window closes before the sample, because Kafka's first search visits every segment since
+                // 1970.
+                bench.compare(workload, keys / 10, keys / 10 + keys / 100, keys / 10 * 3 + keys / 100);
             }
         }
     }
 
-    /** Each run of so many records has every key once, and fills one window. The sample begins after the first. */
-    private void compare(String workload, long keys, long records) throws Exception {
+    /** Each run of so many records has every key once, and fills one window. */
+    private void compare(String workload, long keys, long beforeSample, long records) throws Exception {
         try (Load load = new Load(libraries.node().clients().bootstrap(), SMALL_VALUE_BYTES)) {
             long startMs = (System.currentTimeMillis() - records) / keys * keys;
             load.fill(libraries.create(workload), records, keys, startMs + records);
@@ -56,7 +57,7 @@ public final class LargeState {
                     Machine.sync();
                     try (ApplicationProcess application = libraries.launch(product, workload + ":" + keys, id)) {
                         application.start(id);
-                        record(run.recorder(product, workload), application.measureBetween(keys, records));
+                        record(run.recorder(product, workload), application.measureBetween(beforeSample, records));
                         application.stop();
                     }
                     libraries.deleteTopicsOf(id);
