@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -310,5 +311,24 @@ class LocalStateTest extends OnCluster {
         grouped.count(Materialized.as("logged"));
         grouped.count(Materialized.<String, Long>as(unlogged).withLoggingDisabled());
         return builder;
+    }
+
+    @Test
+    void filesStayAfterTheirChangelogHasLostRecordsUnderARunningTask() {
+        settings.put("statestore.cache.max.bytes", 0);
+        write(Collections.nCopies(100, "old").toArray(String[]::new));
+        KafkaStreams first = start(counter());
+        await(() -> committed(id) == 100);
+        String changelog = id + "-store-changelog";
+        Brokers.await(admin.deleteTopics(List.of(changelog)).all());
+        createTopic(changelog);
+        write("new");
+        await(() -> committed(id) == 101);
+        first.close();
+
+        KafkaStreams second = start(counter());
+        write("old");
+
+        awaitValue(second, "old", 101L);
     }
 }

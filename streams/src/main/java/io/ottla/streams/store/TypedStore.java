@@ -58,6 +58,9 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     private boolean logsPosition;
     private int partition;
 
+    /** The only thread that should write a global store. Null for other stores, and once another thread has been warned about. */
+    private volatile @Nullable Thread globalThread;
+
     TypedStore(S inner, StoreOptions options) {
         this.inner = inner;
         this.layer = ByteLayer.of(inner);
@@ -75,6 +78,7 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     public void init(StateStoreContext context, StateStore root) {
         task = context instanceof StoreContext full ? full : null;
         partition = context.taskId().partition();
+        globalThread = isGlobal() ? Thread.currentThread() : null;
         serdes = serdesIn(context);
         if (task != null) {
             task.opened(this);
@@ -86,6 +90,10 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
                     inner);
         }
         inner.init(new ByteStoreContext(context, this), root);
+    }
+
+    private boolean isGlobal() {
+        return partition < 0;
     }
 
     @SuppressWarnings("unchecked") // The builder's type parameters are those of its serdes.
@@ -114,6 +122,11 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
                 callback.restore(key, stored.encode(value, timestamp, headers), timestamp, headers);
                 if (logsPosition) {
                     position.restore(PositionFormat.positionIn(headers));
+                }
+                if (isGlobal()) {
+                    // Its changelog is its input.
+                    StorePosition.advance(position.reached, currentRecord());
+                    StorePosition.advance(position.published, currentRecord());
                 }
                 meters.restored(began);
             }
@@ -186,6 +199,11 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
         StorePosition.advance(position.reached, record);
         if (record != null) {
             meters.recordAge(record.timestamp());
+        } else if (globalThread != null && !Thread.currentThread().equals(globalThread)) {
+            globalThread = null;
+            LOG.warn(
+                    "A task writes to the global store {}. Other instances never see such writes, and a reload loses them",
+                    name());
         }
         Header[] all = headers.toArray();
         if (all.length > 0) {
@@ -264,8 +282,10 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
 
     private boolean satisfies(Position reached, Position bound) {
         return bound.getTopics().stream()
-                .allMatch(topic -> reached.getPartitionPositions(topic).getOrDefault(partition, -1L)
-                        >= bound.getPartitionPositions(topic).getOrDefault(partition, -1L));
+                .allMatch(topic -> bound.getPartitionPositions(topic).entrySet().stream()
+                        .filter(wanted -> isGlobal() || wanted.getKey() == partition)
+                        .allMatch(wanted -> reached.getPartitionPositions(topic).getOrDefault(wanted.getKey(), -1L)
+                                >= wanted.getValue()));
     }
 
     @Override

@@ -18,10 +18,14 @@ import org.apache.kafka.streams.processor.api.ProcessorContext;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The context of one node. It calls its children directly, so the task tracks no current node. */
 public final class NodeContext extends BaseContext
         implements ProcessorContext<Object, Object>, FixedKeyProcessorContext<Object, Object> {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeContext.class);
+
     private final TaskContext task;
     private final String name;
     private final Set<String> stores;
@@ -104,7 +108,8 @@ public final class NodeContext extends BaseContext
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Kafka's signature.
     @Override
     public <S extends StateStore> S getStateStore(String store) {
-        StateStore found = stores.contains(store) ? task.stores.get(store) : host.globalStore(store);
+        StateStore found =
+                stores.contains(store) || task.topology.global() ? task.stores.get(store) : host.globalStore(store);
         if (found == null) {
             throw new StreamsException("Processor " + name + " has no access to StateStore " + store
                     + "; connect the store to the processor");
@@ -120,6 +125,9 @@ public final class NodeContext extends BaseContext
     @Override
     public Cancellable schedule(@Nullable Instant start, Duration interval, PunctuationType type, Punctuator action) {
         long ms = Durations.atLeast(1, interval, "interval");
+        if (task.topology.global()) {
+            LOG.warn("Processor {} updates a global store, so its punctuator is never called", name);
+        }
         boolean stream = type == PunctuationType.STREAM_TIME;
         long first = stream ? 0 : currentSystemTimeMs() + ms;
         return (stream ? task.byStreamTime : task.byWallClock)

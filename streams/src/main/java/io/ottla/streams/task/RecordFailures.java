@@ -8,6 +8,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.DeserializationExceptionHandler;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
+import org.apache.kafka.streams.errors.LogAndFailExceptionHandler;
 import org.apache.kafka.streams.errors.LogAndFailProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.ProcessorStateException;
@@ -38,6 +39,10 @@ final class RecordFailures {
         processing = task.topology.global() && !config.getBoolean("processing.exception.handler.global.enabled")
                 ? new LogAndFailProcessingExceptionHandler()
                 : config.processingExceptionHandler();
+    }
+
+    boolean maySkipUnreadable() {
+        return reading.getClass() != LogAndFailExceptionHandler.class;
     }
 
     void deserialization(String node, ConsumerRecord<byte[], byte[]> raw, Exception cause) {

@@ -77,6 +77,11 @@ public final class Task {
         return transactions;
     }
 
+    /** Whether the application has a handler that may skip a record that cannot be deserialized. */
+    public boolean maySkipUnreadable() {
+        return context.failures.maySkipUnreadable();
+    }
+
     /** The open stores by name. */
     public Map<String, StateStore> stores() {
         return context.stores;

@@ -4,6 +4,9 @@ import java.util.Map;
 
 /** Tells other threads whether the group may have expelled a member that has not noticed yet. */
 final class Lease {
+    /** For a consumer of the application that has no metrics of its heartbeats. */
+    static final long UNKNOWN = -1;
+
     /** Kafka's default, also for streams groups, whose members are not told the value. */
     private static final int SESSION_MS = 45_000;
 
@@ -11,7 +14,11 @@ final class Lease {
 
     private final long sessionMs;
     private final long maxPollMs;
-    private volatile long polledMs;
+    private long polledMs;
+    private long answersAtPoll;
+
+    /** After a lapse, the first answer may be the one that expels the member. */
+    private long confirmedAtAnswers = UNKNOWN;
 
     Lease(Map<String, Object> consumerSettings) {
         sessionMs = millis(consumerSettings.getOrDefault("session.timeout.ms", SESSION_MS));
@@ -22,15 +29,28 @@ final class Lease {
         return Long.parseLong(setting.toString().trim());
     }
 
-    void polled(long nowMs) {
+    /** Notes a poll, and how many heartbeats were answered until then. */
+    synchronized void polled(long nowMs, long answers) {
+        if (hasLapsed(nowMs, answers)) {
+            confirmedAtAnswers = answers + 2;
+        }
         polledMs = nowMs;
+        answersAtPoll = answers;
     }
 
-    long sincePollMs(long nowMs) {
+    synchronized long sincePollMs(long nowMs) {
         return polledMs == 0 ? 0 : nowMs - polledMs;
     }
 
-    boolean valid(long nowMs, long sinceHeartbeatMs) {
-        return sincePollMs(nowMs) < maxPollMs && sinceHeartbeatMs < sessionMs;
+    synchronized boolean valid(long nowMs, long sinceHeartbeatMs, long answers) {
+        return sincePollMs(nowMs) < maxPollMs
+                && sinceHeartbeatMs < sessionMs
+                && !hasLapsed(nowMs, answers)
+                && answers >= confirmedAtAnswers;
+    }
+
+    /** A slow processor has many answers between two polls. A frozen process has none, yet sends a heartbeat as soon as it wakes. */
+    private boolean hasLapsed(long nowMs, long answers) {
+        return answers != UNKNOWN && sincePollMs(nowMs) >= sessionMs * Math.max(1, answers - answersAtPoll);
     }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
@@ -43,6 +44,8 @@ public final class Membership {
     private final OffsetReset reset;
     private final MemberProtocol protocol;
     private final Consumer<byte[], byte[]> consumer;
+    private final LongSupplier secondsSinceHeartbeat;
+    private final LongSupplier answeredHeartbeats;
     private final Lease lease;
     private final Warmups warmups;
     private @Nullable Answer answer;
@@ -64,6 +67,8 @@ public final class Membership {
             settings.remove("session.timeout.ms");
         }
         lease = new Lease(settings);
+        secondsSinceHeartbeat = metric("last-heartbeat-seconds-ago");
+        answeredHeartbeats = metric("heartbeat-total");
         warmups = new Warmups(app.settings().acceptableLag(), app.settings().probingMs());
     }
 
@@ -78,12 +83,18 @@ public final class Membership {
 
     /** False if the tasks may have moved to another member. Any thread may ask. */
     public boolean ownsTasks() {
-        long heartbeatSeconds = consumer.metrics().values().stream()
-                .filter(metric -> metric.metricName().name().equals("last-heartbeat-seconds-ago"))
-                .mapToLong(metric -> ((Number) metric.metricValue()).longValue())
+        return lease.valid(
+                app.time().milliseconds(),
+                TimeUnit.SECONDS.toMillis(secondsSinceHeartbeat.getAsLong()),
+                answeredHeartbeats.getAsLong());
+    }
+
+    private LongSupplier metric(String name) {
+        return consumer.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals(name))
+                .<LongSupplier>map(metric -> () -> ((Number) metric.metricValue()).longValue())
                 .findFirst()
-                .orElse(0);
-        return lease.valid(app.time().milliseconds(), TimeUnit.SECONDS.toMillis(heartbeatSeconds));
+                .orElse(() -> Lease.UNKNOWN);
     }
 
     /** The time since the last poll returned. Any thread may ask. */
@@ -198,7 +209,7 @@ public final class Membership {
         if (failure != null) {
             throw failure;
         }
-        lease.polled(app.time().milliseconds());
+        lease.polled(app.time().milliseconds(), answeredHeartbeats.getAsLong());
         return records;
     }
 

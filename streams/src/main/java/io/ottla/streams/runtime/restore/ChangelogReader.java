@@ -251,7 +251,9 @@ public final class ChangelogReader {
 
     private void write(Reading reading, List<ConsumerRecord<byte[], byte[]>> records) {
         Task core = reading.task.core();
-        if (app.plan().reprocesses(reading.store)) {
+        // A global table's raw bytes would keep the unreadable records that the running instances have skipped.
+        if (app.plan().reprocesses(reading.store) || (reading.task.part().global() && core.maySkipUnreadable())) {
+            reading.task.beforeReprocessing(reading.store);
             core.add(reading.changelog, records);
             while (core.buffered(reading.changelog) > 0) {
                 core.process();

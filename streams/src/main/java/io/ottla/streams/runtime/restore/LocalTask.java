@@ -67,6 +67,9 @@ public final class LocalTask implements TaskHost {
     /** Whether the files of the running task can be trusted after a crash. */
     private boolean keepsCheckpoint = true;
 
+    /** Whether the checkpoint was deleted for records that are processed again, and not written since. */
+    private boolean reprocessing;
+
     private boolean sending;
     private boolean loggedSinceCommit;
 
@@ -199,8 +202,21 @@ public final class LocalTask implements TaskHost {
 
     /** Notes that the brokers have a record that the task sent. */
     public void acknowledged(TopicPartition partition, long offset) {
-        if (written.contains(partition)) {
+        if (!written.contains(partition)) {
+            return;
+        }
+        if (phase != Phase.RUNNING) {
             positions.merge(partition, offset + 1, Math::max);
+            return;
+        }
+        Long before = positions.put(partition, offset + 1);
+        if (before != null && offset < before) {
+            LOG.warn(
+                    "Changelog {} has lost records: it goes on at offset {} instead of {}. Only the files of task {} still have that state",
+                    partition,
+                    offset,
+                    before,
+                    id);
         }
     }
 
@@ -250,6 +266,17 @@ public final class LocalTask implements TaskHost {
         core().start();
         caughtUp = false;
         phase = Phase.RUNNING;
+    }
+
+    /**
+     * Call it before the processor of a global store gets records. After a crash the files may hold some of them, and a
+     * processor that counts would count those twice. So under exactly once they have no checkpoint until the next is written.
+     */
+    public void beforeReprocessing(String store) {
+        if (!reprocessing && app.settings().exactlyOnce() && app.plan().reprocesses(store)) {
+            reprocessing = true;
+            files.checkpoint().delete();
+        }
     }
 
     private boolean hasSafeFiles() {
@@ -306,6 +333,7 @@ public final class LocalTask implements TaskHost {
         durable.keySet().removeIf(changelog -> !storeOf(changelog).persistent());
         if (core().stores().values().stream().anyMatch(StateStore::persistent)) {
             files.checkpoint().write(durable, part.stores().keySet());
+            reprocessing = false;
         }
     }
 
@@ -350,7 +378,9 @@ public final class LocalTask implements TaskHost {
         // A changelog record is sent in the name of its store.
         loggedSinceCommit =
                 loggedSinceCommit || record.topic().equals(part.changelogs().get(node));
-        if (output != null && sending) {
+        if (output == null) {
+            LOG.warn("The global thread sends no records, so {} gets no dead letter from {}", record.topic(), node);
+        } else if (sending) {
             output.send(record, this, node, source);
         }
     }

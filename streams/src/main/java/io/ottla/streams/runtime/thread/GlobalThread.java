@@ -190,6 +190,8 @@ final class GlobalThread extends Thread {
             for (ConsumerRecord<byte[], byte[]> record :
                     consumer.poll(Duration.ofMillis(app.settings().pollMs()))) {
                 TopicPartition source = new TopicPartition(record.topic(), record.partition());
+                global.beforeReprocessing(
+                        Objects.requireNonNull(global.changelogs().get(source)));
                 global.core().add(source, List.of(record));
                 global.core().process();
                 global.setPosition(source, record.offset() + 1);
