@@ -106,7 +106,7 @@ class ApplicationResetTest {
                         operator.run(
                                 0,
                                 "streams reset shop --keep shop-eu-a-changelog --delete shop-eu-b-changelog --to-offset 1 --execute --yes"))
-                .contains("shop-in 0 0 1", "The group audit also reads");
+                .contains("shop-in 0 0 1", "Tables lose the rows", "The group audit also reads");
 
         await().untilAsserted(() -> assertThat(topics().stream().filter(topic -> topic.startsWith("shop")))
                 .containsExactlyInAnyOrder("shop-in", "shop-eu-a-changelog", "shopping-a-changelog"));
@@ -125,7 +125,16 @@ class ApplicationResetTest {
     }
 
     @Test
-    void refusesAnApplicationThatHasNoGroup() {
+    void deletesTheTopicsOfAnApplicationWhoseGroupHasExpired() {
+        fill("expired-in", "expired-a-changelog");
+
+        operator.run(0, "streams reset expired --execute --yes");
+
+        await().untilAsserted(() -> assertThat(topics()).contains("expired-in").doesNotContain("expired-a-changelog"));
+    }
+
+    @Test
+    void refusesAnApplicationThatHasNeitherGroupNorTopics() {
         assertThat(operator.run(1, "streams reset absent --execute --yes")).contains("does not exist");
     }
 

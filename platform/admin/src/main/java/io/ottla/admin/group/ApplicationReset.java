@@ -28,7 +28,11 @@ public final class ApplicationReset {
                     + "|-KTABLE-FK-JOIN-SUBSCRIPTION-(REGISTRATION|RESPONSE)-\\d+-topic");
 
     private final Admin admin;
-    private final DescribedGroup application;
+    private final String id;
+
+    /** Only a streams group knows its topics. */
+    private final Optional<DescribedGroup> streamsGroup;
+
     private final GroupReset offsets;
 
     /**
@@ -51,11 +55,12 @@ public final class ApplicationReset {
      */
     public record Choices(Set<String> intermediate, Set<String> kept, Set<String> deleted) {}
 
-    /** {@code offsets} is of the application's group, which exists. */
-    public ApplicationReset(Admin admin, GroupReset offsets) {
+    /** {@code offsets} is of the application's group, which may have expired. */
+    public ApplicationReset(Admin admin, String id, GroupReset offsets) {
         this.admin = admin;
         this.offsets = offsets;
-        this.application = offsets.group().orElseThrow();
+        this.id = id;
+        this.streamsGroup = offsets.group().filter(group -> group.type() == GroupType.STREAMS);
     }
 
     /** The plan that moves the inputs to this target. */
@@ -79,14 +84,18 @@ public final class ApplicationReset {
         }
         List<TopicDescription> deleted = describe(internal);
         denialOfDeletion(deleted).ifPresent(obstacles::add);
-        return new Plan(changes, List.copyOf(internal), warnings(deleted), obstacles);
+        return new Plan(changes, List.copyOf(internal), warnings(target, deleted), obstacles);
     }
 
-    private List<String> warnings(List<TopicDescription> deleted) {
+    private List<String> warnings(ResetTarget target, List<TopicDescription> deleted) {
         List<String> warnings = new ArrayList<>(otherReaders(deleted));
         if (!Visibility.ofAllTopics(admin)) {
             warnings.add(
                     "ACLs may hide topics and applications from you. Check that the list has all of yours, and no others.");
+        }
+        if (!(target instanceof ResetTarget.Earliest)) {
+            warnings.add("Tables lose the rows before the new offsets. To keep them, then run: ottla group reset " + id
+                    + " --topic TOPIC --to-earliest --execute");
         }
         warnings.add("Records that the application has written to its outputs stay, and are written again.");
         warnings.add("Delete the local state of every instance before it starts, with cleanUp() or in its state.dir.");
@@ -99,32 +108,31 @@ public final class ApplicationReset {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A streams group knows its topics. For a classic one, their names tell. */
+    /** Without a streams group, their names tell. */
     private Set<String> internalTopics() {
         Set<String> topics =
                 new TreeSet<>(KafkaResults.result(admin.listTopics().names()));
-        if (application.type() == GroupType.STREAMS) {
-            topics.retainAll(StreamsTopics.of(admin, application).internal());
+        if (streamsGroup.isPresent()) {
+            topics.retainAll(StreamsTopics.of(admin, streamsGroup.get()).internal());
             return topics;
         }
         // No application commits offsets in its own changelogs, so such a topic is an input.
         Set<String> read = readTopics();
-        topics.removeIf(topic ->
-                !isNamedFor(application.id(), topic) || (topic.endsWith("-changelog") && read.contains(topic)));
+        topics.removeIf(topic -> !isNamedFor(id, topic) || (topic.endsWith("-changelog") && read.contains(topic)));
         return topics;
     }
 
     /** A sentence for each other group whose id also fits the names of topics about which the operator has said nothing. */
     private List<String> doubts(Set<String> internal, Set<String> confirmed) {
         List<String> doubts = new ArrayList<>();
-        if (application.type() == GroupType.STREAMS) {
+        if (streamsGroup.isPresent()) {
             return doubts;
         }
         for (GroupListing other : KafkaResults.result(admin.listGroups().all())) {
             List<String> shared = internal.stream()
                     .filter(topic -> isNamedFor(other.groupId(), topic) && !confirmed.contains(topic))
                     .toList();
-            if (!shared.isEmpty() && !other.groupId().equals(application.id())) {
+            if (!shared.isEmpty() && !other.groupId().equals(id)) {
                 doubts.add("These topics may belong to " + other.groupId() + ": " + String.join(", ", shared)
                         + ". Name each with --keep or --delete.");
             }
@@ -140,8 +148,7 @@ public final class ApplicationReset {
     private void requireAmong(Set<String> known, Set<String> given, String kind) {
         for (String topic : given) {
             if (!known.contains(topic)) {
-                throw new InvalidChoiceException(
-                        topic + " is no " + kind + " of " + application.id() + "; it has " + known);
+                throw new InvalidChoiceException(topic + " is no " + kind + " of " + id + "; it has " + known);
             }
         }
     }
@@ -173,7 +180,7 @@ public final class ApplicationReset {
 
     private List<String> otherReaders(Collection<TopicDescription> deleted) {
         return GroupCommits.of(admin, partitionsOf(deleted)).byGroup().keySet().stream()
-                .filter(group -> !group.equals(application.id()))
+                .filter(group -> !group.equals(id))
                 .map(group -> "The group " + group + " also reads a topic that is deleted.")
                 .toList();
     }

@@ -87,9 +87,12 @@ public final class ApplicationResetCommand implements Callable<Integer> {
                 targets == null ? new ResetTarget.Earliest() : targets.target(new Times(Clock.systemUTC()));
         try (Admin admin = cluster.admin()) {
             GroupReset group = new GroupReset(admin, id, false);
-            requireStopped(group.group().orElseThrow(() -> Groups.unknown(cluster, id)));
-            ApplicationReset.Plan plan = new ApplicationReset(admin, group)
+            group.group().ifPresent(this::requireStopped);
+            ApplicationReset.Plan plan = new ApplicationReset(admin, id, group)
                     .plan(target, new ApplicationReset.Choices(intermediate, kept, deleted));
+            if (group.group().isEmpty() && plan.deletedTopics().isEmpty()) {
+                throw Groups.unknown(cluster, id);
+            }
             Outcome outcome = new Outcome(plan.offsets().stream().map(Move::of).toList(), plan.deletedTopics());
             output.print(console.out(), outcome, out -> print(out, outcome));
             if (target instanceof ResetTarget.ToTime time) {
@@ -123,7 +126,9 @@ public final class ApplicationResetCommand implements Callable<Integer> {
     private void apply(Admin admin, GroupReset group, Outcome outcome) {
         confirmation.require(
                 console, cluster.name(), "The state of " + Words.oneLine(id) + " will be lost for good.", id);
-        group.positions().change(admin, GroupResetCommand.offsets(outcome.offsets()), Set.of());
+        if (group.group().isPresent()) {
+            group.positions().change(admin, GroupResetCommand.offsets(outcome.offsets()), Set.of());
+        }
         try {
             Await.result(admin.deleteTopics(outcome.deletedTopics()).all());
         } catch (KafkaException e) {
