@@ -331,4 +331,23 @@ class LocalStateTest extends OnCluster {
 
         awaitValue(second, "old", 101L);
     }
+
+    @Test
+    void aStartIsRefusedWhenAChangelogOfTheLastRunIsGone() throws Exception {
+        write("k");
+        KafkaStreams first = start(counter());
+        await(() -> committed(id) == 1);
+        first.close();
+        Brokers.await(admin.deleteTopics(List.of(id + "-store-changelog")).all());
+
+        KafkaStreams refused = start(counter());
+        assertThat(failure.get()).hasMessageContainingAll("store-changelog", "are gone", "allow.state.abandonment");
+        refused.close();
+
+        settings.put("allow.state.abandonment", true);
+        KafkaStreams abandoning = start(counter());
+        write("k");
+        await(() -> committed(id) == 2);
+        awaitValue(abandoning, "k", 1L);
+    }
 }

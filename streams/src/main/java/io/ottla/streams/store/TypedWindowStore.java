@@ -153,9 +153,8 @@ class TypedWindowStore<K, V> extends CachingStore<WindowStore<Bytes, byte[]>, K,
     @Override
     @Nullable
     QueryResult<?> answer(Query<?> query) {
-        // Headers never show, and neither does the timestamp of a store with headers whose files have none.
-        ValueFormat shown =
-                !format.hasHeaders ? format : stored.hasTimestamp ? ValueFormat.TIMESTAMPED : ValueFormat.PLAIN;
+        // Headers never show, and neither does a timestamp that the files do not have.
+        ValueFormat shown = format.hasTimestamp && stored.hasTimestamp ? ValueFormat.TIMESTAMPED : ValueFormat.PLAIN;
         if (query instanceof WindowKeyQuery<?, ?> one) {
             long from = StoreTimes.millis(one.getTimeFrom().orElseThrow());
             long to = StoreTimes.millis(one.getTimeTo().orElseThrow());

@@ -21,8 +21,10 @@ import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.query.PositionBound;
 import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.VersionedKeyQuery;
+import org.apache.kafka.streams.query.WindowKeyQuery;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.ValueAndTimestamp;
 import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.apache.kafka.streams.state.VersionedRecord;
 import org.apache.kafka.streams.state.WindowStoreIterator;
@@ -64,6 +66,23 @@ class StoresTest {
             }
             store.close();
         }
+    }
+
+    @Test
+    void aWindowQueryShowsNoTimestampThatTheFilesLack(@TempDir Path folder) {
+        Duration day = Duration.ofDays(1);
+        var store = open(
+                Stores.timestampedWindowStoreBuilder(
+                        Stores.persistentWindowStore("w", day, day, false), Serdes.String(), Serdes.Integer()),
+                folder);
+        store.put("k", ValueAndTimestamp.make(7, 5), 0);
+
+        WindowKeyQuery<String, Integer> query =
+                WindowKeyQuery.withKeyAndWindowStartRange("k", Instant.EPOCH, Instant.EPOCH);
+        assertThat(values(store.query(query, PositionBound.unbounded(), new QueryConfig(false))
+                        .getResult()))
+                .containsExactly(7);
+        store.close();
     }
 
     private static List<Integer> values(WindowStoreIterator<Integer> windows) {

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices a renamed store: a new changelog is needed, and one that the previous run wrote is no longer used. */
+/** Notices that a store would start empty although the previous run had state: it was renamed, or its changelog is gone. */
 public record AbandonedState(Instance app, LocalState state) {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
 
@@ -50,6 +50,28 @@ public record AbandonedState(Instance app, LocalState state) {
         return Optional.empty();
     }
 
+    /** Those of the missing topics that the last run wrote as changelogs. Empty after a reset of any input. */
+    public Set<String> lost(Set<String> missing) {
+        Set<String> lost = changelogs(missing);
+        if (lost.isEmpty() || app.settings().mayAbandonState()) {
+            return Set.of();
+        }
+        List<OffsetAndMetadata> commits = PastCommits.withResets(app);
+        List<Set<Integer>> named = namedChangelogs(commits);
+        if (named.isEmpty() || commits.stream().anyMatch(PastCommits::isReset)) {
+            return Set.of();
+        }
+        // The commit of a quiet input may be older than the removal of a store.
+        lost.removeIf(topic -> !named.stream().allMatch(hashes -> hashes.contains(topic.hashCode())));
+        return lost;
+    }
+
+    private static List<Set<Integer>> namedChangelogs(List<OffsetAndMetadata> commits) {
+        return commits.stream()
+                .flatMap(commit -> OffsetMetadata.marks(commit.metadata()).changelogs().stream())
+                .toList();
+    }
+
     private Set<String> changelogs(Set<String> topics) {
         return topics.stream()
                 .filter(name -> name.startsWith(app.settings().applicationId() + "-") && name.endsWith("-changelog"))
@@ -59,9 +81,7 @@ public record AbandonedState(Instance app, LocalState state) {
     /** The hash codes of their names, from the last commits. If those name none, the local checkpoints tell. */
     private Set<Integer> previousChangelogs() {
         List<OffsetAndMetadata> commits = PastCommits.of(app);
-        List<Set<Integer>> named = commits.stream()
-                .flatMap(commit -> OffsetMetadata.marks(commit.metadata()).changelogs().stream())
-                .toList();
+        List<Set<Integer>> named = namedChangelogs(commits);
         if (!named.isEmpty() || commits.isEmpty()) {
             return named.stream().flatMap(Set::stream).collect(Collectors.toSet());
         }

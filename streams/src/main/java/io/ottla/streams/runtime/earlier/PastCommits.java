@@ -9,13 +9,20 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 final class PastCommits {
     private PastCommits() {}
 
-    /** Leaves out offsets that a reset has set, which have no metadata. Blocks. */
+    /** Leaves out offsets that a reset has set. Blocks. */
     static List<OffsetAndMetadata> of(Instance app) {
+        return withResets(app).stream().filter(commit -> !isReset(commit)).toList();
+    }
+
+    static List<OffsetAndMetadata> withResets(Instance app) {
         return app.brokers().commits().entrySet().stream()
-                .filter(commit -> !commit.getValue().metadata().isEmpty()
-                        && app.plan().subtopologies().stream()
-                                .anyMatch(part -> part.reads(commit.getKey().topic())))
+                .filter(commit -> app.plan().subtopologies().stream()
+                        .anyMatch(part -> part.reads(commit.getKey().topic())))
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    static boolean isReset(OffsetAndMetadata commit) {
+        return commit.metadata().isEmpty();
     }
 }

@@ -82,12 +82,18 @@ public final class HostedInstance {
             case CREATED -> "the application has not called start()";
             case PENDING_ERROR, ERROR -> lastError();
             case PENDING_SHUTDOWN, NOT_RUNNING -> "stopped on request";
-            case REBALANCING ->
-                state.tasks().stream().anyMatch(task -> task.phase() == LocalTask.Phase.RESTORING)
-                        ? "restoring state from the changelogs"
-                        : "waiting for the brokers or for an assignment";
+            case REBALANCING -> whyRebalancing();
             case RUNNING -> threads.obstacle().orElse(app.isPaused() ? "paused by the application" : "");
         };
+    }
+
+    private String whyRebalancing() {
+        if (app.plan().global() != null && state.globalStores().isEmpty()) {
+            return "loading the global stores from the brokers";
+        }
+        return state.tasks().stream().anyMatch(task -> task.phase() == LocalTask.Phase.RESTORING)
+                ? "restoring state from the changelogs"
+                : "waiting for the brokers or for an assignment";
     }
 
     /** The open tasks, by id. */

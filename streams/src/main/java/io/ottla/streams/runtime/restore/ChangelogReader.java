@@ -22,9 +22,12 @@ import org.apache.kafka.streams.processor.StandbyUpdateListener;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.SessionStore;
 import org.apache.kafka.streams.state.WindowStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads changelogs into stores: up to given ends for an active task, and without end for a standby. Not thread-safe. */
 public final class ChangelogReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ChangelogReader.class);
     private static final long ENDLESS = Long.MAX_VALUE;
 
     /** One changelog that is being read. */
@@ -97,6 +100,12 @@ public final class ChangelogReader {
     private void add(Reading reading) {
         long from = reading.position();
         if (from > reading.end) {
+            LOG.warn(
+                    "Task {} drops its files: they reach offset {} of {}, which ends at {}",
+                    reading.task.id(),
+                    from,
+                    reading.changelog,
+                    reading.end);
             throw new TaskCorruptedException(Set.of(reading.task.id()));
         }
         readings.put(reading.changelog, reading);
@@ -186,6 +195,10 @@ public final class ChangelogReader {
         try {
             return consumer.poll(wait);
         } catch (InvalidOffsetException e) {
+            LOG.warn(
+                    "The tasks of {} drop their files, which do not fit those changelogs: {}",
+                    e.partitions(),
+                    e.getMessage());
             throw new TaskCorruptedException(
                     e.partitions().stream()
                             .map(changelog -> Objects.requireNonNull(readings.get(changelog))

@@ -155,8 +155,12 @@ final class GlobalThread extends Thread {
         global.start();
         ChangelogReader reader = new ChangelogReader(app, state.listeners(), consumer);
         reader.restore(global, retrying(() -> consumer.endOffsets(sources.keySet())));
+        Interval checkpoints = new Interval(app.time(), Settings.CHECKPOINT_MS);
         while (!stopping && !reader.finished(global)) {
             reader.poll(Duration.ofMillis(app.settings().pollMs()));
+            if (checkpoints.due()) {
+                global.checkpoint();
+            }
         }
         return global;
     }

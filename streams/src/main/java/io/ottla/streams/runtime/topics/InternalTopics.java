@@ -3,6 +3,7 @@ package io.ottla.streams.runtime.topics;
 import io.ottla.streams.assignment.PartitionCounts;
 import io.ottla.streams.runtime.Brokers;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.TopicLookup;
 import io.ottla.streams.runtime.earlier.AbandonedState;
 import io.ottla.streams.runtime.restore.LocalState;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -122,13 +124,25 @@ public record InternalTopics(Instance app, LocalState state) {
         if (missing.isEmpty()) {
             return;
         }
-        new AbandonedState(app, state).find(missing.keySet(), names).ifPresent(reason -> {
+        AbandonedState abandoned = new AbandonedState(app, state);
+        abandoned.find(missing.keySet(), names).ifPresent(reason -> {
             throw new RenamedStore(reason, counts);
         });
+        Set<String> lost = abandoned.lost(missing.keySet());
         try {
-            Brokers.await(app.brokers().admin().createTopics(missing.values()).all());
+            // Only the controller knows for sure that a topic is gone.
+            CreateTopicsOptions options = new CreateTopicsOptions().validateOnly(!lost.isEmpty());
+            Brokers.await(app.brokers()
+                    .admin()
+                    .createTopics(missing.values(), options)
+                    .all());
+            if (!lost.isEmpty()) {
+                throw new TopologyException("the changelogs " + lost
+                        + " are gone, so their stores would go on empty; run 'ottla streams reset'"
+                        + " to build the state again from the inputs, or set " + Settings.ALLOW_ABANDONMENT + "=true");
+            }
         } catch (TopicExistsException e) {
-            if (!racing) {
+            if (!racing || !lost.isEmpty()) {
                 throw new TimeoutException("An internal topic is still being created or deleted", e);
             }
         }
