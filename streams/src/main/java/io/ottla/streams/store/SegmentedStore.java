@@ -154,13 +154,15 @@ abstract class SegmentedStore extends ByteStore {
         }
         long segment = Math.floorDiv(time, segmentMs);
         if (segment >= oldest) {
-            segments.add(segment);
+            if (segments.add(segment)) {
+                index.begun(segment);
+            }
             byte[] encoded = OrderedKeys.encode(segment, key, time, second);
             data.put(encoded, value);
             if (value == null) {
                 index.deleted(segment, encoded);
             } else {
-                index.written(segment, encoded);
+                index.written(segment, time, encoded);
             }
         } else if (value != null) {
             droppedExpired(time);
@@ -190,11 +192,14 @@ abstract class SegmentedStore extends ByteStore {
     /** The entries by segment, and within a segment by key. */
     KeyValueIterator<Slot, byte[]> slots(
             @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long timeFrom, long to, boolean reverse) {
-        long from = Math.max(0, timeFrom);
+        return slots(readable(), keyFrom, keyTo, Math.max(0, timeFrom), to, reverse);
+    }
+
+    private KeyValueIterator<Slot, byte[]> slots(
+            SortedBytes source, @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long from, long to, boolean reverse) {
         if (keyFrom != null && keyTo != null && keyFrom.compareTo(keyTo) > 0) {
             return Cursor.empty();
         }
-        SortedBytes source = readable();
         KeyValueIterator<byte[], byte[]> entries = Cursor.concat(
                 segmentsOf(from, to, reverse),
                 segment -> source.scan(
@@ -217,12 +222,23 @@ abstract class SegmentedStore extends ByteStore {
         }
         long from = Math.max(0, timeFrom);
         SortedBytes source = readable();
-        KeyValueIterator<byte[], byte[]> keys = Cursor.concat(segmentsOf(from, to, reverse), segment -> {
+        return Cursor.concat(segmentsOf(from, to, reverse), segment -> {
             long first = Math.max(from, segment * segmentMs);
             long last = segment * segmentMs + Math.min(to - segment * segmentMs, segmentMs - 1);
-            return fewKeysByTime(source, segment, keyFrom, keyTo, reverse)
-                    .orElseGet(() -> index.keys(segment, first, last, reverse));
+            return index.fewTimes(segment, first, last)
+                    .map(times -> Cursor.concat(
+                            reverse ? times.descendingIterator() : times.iterator(),
+                            time -> slots(source, keyFrom, keyTo, time, time, reverse)))
+                    .orElseGet(() -> indexedSlots(source, keyFrom, keyTo, first, last, reverse));
         });
+    }
+
+    /** Both times lie in one segment. */
+    private KeyValueIterator<Slot, byte[]> indexedSlots(
+            SortedBytes source, @Nullable Bytes keyFrom, @Nullable Bytes keyTo, long from, long to, boolean reverse) {
+        long segment = from / segmentMs;
+        KeyValueIterator<byte[], byte[]> keys = fewKeysByTime(source, segment, keyFrom, keyTo, reverse)
+                .orElseGet(() -> index.keys(segment, from, to, reverse));
         return Cursor.map(keys, (key, unused) -> {
             Slot slot = slotOf(key);
             boolean wanted = slot.time() >= from

@@ -3,8 +3,11 @@ package io.ottla.streams.store;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -12,7 +15,8 @@ import org.apache.kafka.streams.state.KeyValueIterator;
 /**
  * Lists the entries of a {@link SegmentedStore} on disk by their time. A segment is indexed when it is first read in that order, so
  * other stores pay nothing. The index is dropped whenever the store opens, because an earlier release may have written meanwhile.
- * It may name entries that are gone, so it needs no part in transactions.
+ * A segment with few times, as of long windows, needs no index: it is read once for each.
+ * The index may name entries that are gone, so it needs no part in transactions.
  *
  * <pre>
  * | 0x80 | time: 8 | start of a session, or 0: 8 | the entry's key |
@@ -26,6 +30,12 @@ final class TimeIndex {
 
     /** As long as a timestamp, so that a {@link FormatUpgrade} can take it for a value. */
     private static final byte[] VALUE = new byte[Long.BYTES];
+
+    /** So many passes over a segment cost about as much as its index. */
+    private static final int FEW_TIMES = 6;
+
+    /** All times of each segment of windows that has few, and that began since the store opened. */
+    private final NavigableMap<Long, NavigableSet<Long>> fewTimes = new TreeMap<>();
 
     /** The segments whose writes are indexed. */
     private final NavigableSet<Long> followed = new TreeSet<>();
@@ -45,6 +55,7 @@ final class TimeIndex {
     }
 
     synchronized void clear() {
+        fewTimes.clear();
         followed.clear();
         complete.clear();
         byte[] from = {PREFIX};
@@ -56,8 +67,24 @@ final class TimeIndex {
         }
     }
 
+    /** Call before the first entry of a segment is written. */
+    synchronized void begun(long segment) {
+        if (!sessions && files.persistent()) {
+            fewTimes.put(segment, new TreeSet<>());
+        }
+    }
+
+    /** The times of a segment between two, both included. Empty if they are many or unknown. */
+    synchronized Optional<NavigableSet<Long>> fewTimes(long segment, long from, long to) {
+        return Optional.ofNullable(fewTimes.get(segment)).map(all -> new TreeSet<>(all.subSet(from, true, to, true)));
+    }
+
     /** Call after an entry is written. */
-    synchronized void written(long segment, byte[] key) {
+    synchronized void written(long segment, long time, byte[] key) {
+        Set<Long> times = fewTimes.get(segment);
+        if (times != null && times.add(time) && times.size() > FEW_TIMES) {
+            fewTimes.remove(segment);
+        }
         if (followed.contains(segment)) {
             add(key);
         }
@@ -80,6 +107,7 @@ final class TimeIndex {
 
     /** Forgets the segments before this one, which begins at this time. */
     synchronized void expire(long segment, long time) {
+        fewTimes.headMap(segment).clear();
         Set<Long> expired = followed.headSet(segment);
         if (!expired.isEmpty()) {
             complete.removeAll(expired);

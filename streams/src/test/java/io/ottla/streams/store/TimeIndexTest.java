@@ -61,12 +61,39 @@ class TimeIndexTest {
         }
     }
 
+    @Test
+    void aSegmentGetsItsIndexOnlyWhenItHasManyTimes() {
+        ByteWindowStore store = open();
+        List<Bytes> byTime = new ArrayList<>();
+        try {
+            for (int time = 0; time < 10; time++) {
+                for (int number : List.of(50 - time, 90 - time)) {
+                    store.put(key(number), new byte[1], time);
+                    byTime.add(key(number));
+                }
+
+                assertThat(keysOf(store.all())).isEqualTo(byTime);
+                assertThat(keysOf(store.fetchAll(time, time))).containsExactly(key(50 - time), key(90 - time));
+                assertThat(keysOf(store.backwardFetch(key(0), key(60), 0, time)))
+                        .isSorted()
+                        .hasSize(time + 1);
+                assertThat(indexed(store)).isEqualTo(time < 6 ? 0 : byTime.size());
+            }
+        } finally {
+            store.close();
+        }
+    }
+
     /** An earlier release writes entries as this one does, but leaves the index as it is. */
     @Test
     void anIndexIsNotTrustedAfterTheStoreWasClosed() {
         ByteWindowStore first = open();
         first.put(key(1), new byte[1], 5);
+        first.commit(Map.of());
+        first.close();
+        first = open();
         assertThat(keysOf(first.all())).containsExactly(key(1));
+        assertThat(indexed(first)).isOne();
         first.base.put(OrderedKeys.encode(0, key(2), 4, 0), new byte[1]);
         first.commit(Map.of());
         first.close();
