@@ -390,6 +390,8 @@ class BadWorkersTest extends QueueNode {
         try (RawWorker early = queue.rawWorker();
                 RawWorker crowd = queue.rawWorker()) {
             early.fetch(1);
+            // The crowd may outlast its lock on a busy machine.
+            assertThat(early.acknowledge(0, 0, RawWorker.ACCEPT)).isEqualTo(Errors.NONE);
             for (int hundred = 0; hundred < 100; hundred++) {
                 for (int i = 0; i < 100; i++) {
                     String member = "worker-" + hundred + "-" + i;
