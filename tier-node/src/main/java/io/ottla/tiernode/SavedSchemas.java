@@ -225,7 +225,7 @@ record SavedSchemas(TierContext context, Admin admin) {
 
     private Producer<byte[], byte[]> fencingProducer() {
         RegistrySettings registry = RegistrySettings.of(context.node().clients());
-        new CompactedTopic(registry.topic(), registry.replicas(), registry.recordLimit()).ensure(admin);
+        new CompactedTopic(registry.topic(), registry.replicas(), registry.recordLimit(), true).ensure(admin);
         Map<String, Object> settings = Map.of(
                 "transactional.id", registry.transactionalId(),
                 "max.request.size", registry.recordLimit(),

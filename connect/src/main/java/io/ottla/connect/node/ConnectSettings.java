@@ -203,6 +203,11 @@ public final class ConnectSettings {
         return replicas;
     }
 
+    /** The topic with the connectors' settings. */
+    public String configTopic() {
+        return topic("config");
+    }
+
     Map<String, String> topicSettings(String store) {
         return withPrefix(worker, store + ".storage.");
     }

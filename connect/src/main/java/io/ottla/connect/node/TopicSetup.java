@@ -69,6 +69,10 @@ record TopicSetup(Admin admin, ConnectSettings settings) {
         int replicas = take(config, "replication.factor", defaultReplicas(store));
         config.put(POLICY, "compact");
         config.putIfAbsent("segment.bytes", SEGMENT_BYTES);
+        // A hosted Kafka may refuse the setting.
+        if (store.equals("config") && !settings.isForeign()) {
+            config.putIfAbsent("flush.messages", "1");
+        }
         NewTopic topic = new NewTopic(name, defaultPartitions == 1 ? 1 : partitions, (short) replicas).configs(config);
         try {
             return result(admin.createTopics(List.of(topic)).numPartitions(name));

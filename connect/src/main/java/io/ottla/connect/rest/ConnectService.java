@@ -194,6 +194,7 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             () -> node.peers().key(),
                             () -> !node.facts().lostLeaders().isEmpty()));
             loaded.settings().topicReplicas().forEach(node::keepReplicas);
+            node.keepDurable(loaded.settings().configTopic());
             connect = loaded;
         }
         return loaded;

@@ -8,8 +8,10 @@ import io.ottla.testkit.OttlaCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
 /** The topics of the parts, as a cluster grows from one node to three. */
@@ -47,6 +49,18 @@ class PartTopicsTest {
                             .forEach((name, topic) -> assertThat(topic.partitions())
                                     .as(name)
                                     .allMatch(partition -> partition.isr().size() == wanted.get(name))));
+            await().untilAsserted(() -> assertThat(durable(admin, wanted.keySet()))
+                    .containsExactlyInAnyOrder("_schemas", "_ottla-connect-configs"));
         }
+    }
+
+    private static List<String> durable(Admin admin, Set<String> topics) throws Exception {
+        var resources = topics.stream()
+                .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
+                .toList();
+        return admin.describeConfigs(resources).all().get().entrySet().stream()
+                .filter(topic -> topic.getValue().get("flush.messages").value().equals("1"))
+                .map(topic -> topic.getKey().name())
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.clients;
 import static io.ottla.clients.KafkaResults.result;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,8 +25,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param replicas the replication factor; a smaller cluster gets one replica on each broker
  * @param recordBytes the largest key and value, together, that a newly created topic accepts
+ * @param durable whether a newly created topic acknowledges only what its disks have
  */
-public record CompactedTopic(String name, int replicas, int recordBytes) {
+public record CompactedTopic(String name, int replicas, int recordBytes, boolean durable) {
     private static final Logger log = LoggerFactory.getLogger(CompactedTopic.class);
     private static final String CLEANUP_POLICY = "cleanup.policy";
     private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
@@ -39,6 +41,11 @@ public record CompactedTopic(String name, int replicas, int recordBytes) {
      * @param isNew whether it had to be created
      */
     public record Found(String clusterId, int recordBytes, boolean isNew) {}
+
+    /** A topic that is as durable as the brokers' settings say. */
+    public CompactedTopic(String name, int replicas, int recordBytes) {
+        this(name, replicas, recordBytes, false);
+    }
 
     /** The only partition. */
     public TopicPartition partition() {
@@ -90,12 +97,13 @@ public record CompactedTopic(String name, int replicas, int recordBytes) {
 
     private boolean create(Admin admin) {
         int brokers = result(admin.describeCluster().nodes()).size();
-        NewTopic topic = new NewTopic(name, 1, (short) Math.min(replicas, brokers))
-                .configs(Map.of(
-                        CLEANUP_POLICY,
-                        "compact",
-                        MAX_MESSAGE_BYTES,
-                        Integer.toString(recordBytes + BATCH_OVERHEAD_BYTES)));
+        Map<String, String> settings = new HashMap<>();
+        settings.put(CLEANUP_POLICY, "compact");
+        settings.put(MAX_MESSAGE_BYTES, Integer.toString(recordBytes + BATCH_OVERHEAD_BYTES));
+        if (durable) {
+            settings.put("flush.messages", "1");
+        }
+        NewTopic topic = new NewTopic(name, 1, (short) Math.min(replicas, brokers)).configs(settings);
         try {
             result(admin.createTopics(List.of(topic)).all());
             log.info("created topic {} with {} replicas", name, topic.replicationFactor());

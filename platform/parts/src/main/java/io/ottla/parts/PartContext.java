@@ -82,6 +82,9 @@ public interface PartContext {
      */
     void keepReplicas(String topic, int replicas);
 
+    /** Gives a topic of the part {@code flush.messages=1}, unless it has a value of its own. Does not block. */
+    void keepDurable(String topic);
+
     /** The links and mirrors that this node knows. */
     NodeMirrors mirrors();
 

@@ -40,6 +40,7 @@ public final class RegistryPart implements Part {
     public static SchemaRegistry registry(PartContext node) {
         AbstractConfig settings = node.settings(SETTINGS);
         node.keepReplicas(RegistrySettings.TOPIC, settings.getInt("replication.factor"));
+        node.keepDurable(RegistrySettings.TOPIC);
         return node.shared(
                 SchemaRegistry.class,
                 () -> new SchemaRegistry(

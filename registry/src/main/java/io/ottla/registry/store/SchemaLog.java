@@ -276,8 +276,9 @@ public final class SchemaLog implements AutoCloseable {
         SchemaLogReader open = reader;
         if (open == null) {
             try (Admin admin = settings.clients().admin(CLIENT_ID, settings.timeout())) {
-                CompactedTopic.Found topic =
-                        new CompactedTopic(settings.topic(), settings.replicas(), settings.recordLimit()).ensure(admin);
+                CompactedTopic.Found topic = new CompactedTopic(
+                                settings.topic(), settings.replicas(), settings.recordLimit(), true)
+                        .ensure(admin);
                 cluster = topic.clusterId();
                 recordLimit = topic.recordBytes();
             }

@@ -239,7 +239,16 @@ public final class NodeParts {
 
         @Override
         public void keepReplicas(String topic, int replicas) {
-            shared(PartTopics.class, () -> new PartTopics(system, broker)).keep(topic, replicas);
+            partTopics().keep(topic, replicas);
+        }
+
+        @Override
+        public void keepDurable(String topic) {
+            partTopics().keepDurable(topic);
+        }
+
+        private PartTopics partTopics() {
+            return shared(PartTopics.class, () -> new PartTopics(system, broker));
         }
 
         @Override

@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceRun;
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
@@ -19,17 +20,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives the topics in which parts keep their state more replicas as the cluster grows (safety rule C7). Parts create them as Kafka
- * clients, which cannot ask for more replicas than there are brokers. Nodes may do this at the same time, and choose alike. Thread-safe.
+ * clients, which cannot ask for more replicas than there are brokers. It also makes those durable that an earlier release has created.
+ * Nodes may do this at the same time, and choose alike. Thread-safe.
  */
 final class PartTopics implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PartTopics.class);
@@ -38,6 +42,7 @@ final class PartTopics implements AutoCloseable {
 
     private final Broker broker;
     private final Map<String, Integer> wanted = new ConcurrentHashMap<>();
+    private final Set<String> durable = ConcurrentHashMap.newKeySet();
     private final RateLimitedLog failures = RateLimitedLog.onceAMinute(log::warn);
     private final Cancellable timer;
     private volatile CompletableFuture<?> round = CompletableFuture.completedFuture(null);
@@ -54,6 +59,10 @@ final class PartTopics implements AutoCloseable {
         wanted.merge(topic, replicas, Math::max);
     }
 
+    void keepDurable(String topic) {
+        durable.add(topic);
+    }
+
     private void look() {
         if (!round.isDone()) {
             return;
@@ -65,12 +74,32 @@ final class PartTopics implements AutoCloseable {
                 .forEach(one -> racks.put(one.id(), one.rack()));
         racks.keySet().removeAll(DrainedBrokers.of(image));
         List<CompletableFuture<?>> raises = new ArrayList<>();
-        wanted.forEach((name, replicas) -> image.topics()
-                .topic(name)
-                // A mirror has the replication factor of its link.
-                .filter(topic -> topic.writeRefusal().isEmpty())
+        wanted.forEach((name, replicas) -> own(image, name)
                 .ifPresent(topic -> raises.add(raise(topic, replicas, racks).toCompletableFuture())));
+        durable.forEach(name -> own(image, name)
+                .filter(topic -> !image.config(ConfigResource.topic(name))
+                        .containsKey(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG))
+                .ifPresent(topic -> raises.add(makeDurable(topic).toCompletableFuture())));
         round = CompletableFuture.allOf(raises.toArray(CompletableFuture[]::new));
+    }
+
+    /** A mirror has the replication factor and the settings of its link. */
+    private static Optional<TopicImage> own(MetadataImage image, String name) {
+        return image.topics().topic(name).filter(topic -> topic.writeRefusal().isEmpty());
+    }
+
+    private CompletionStage<?> makeDurable(TopicImage topic) {
+        var change = new Controller.ConfigChange(
+                ConfigResource.topic(topic.name()),
+                Map.of(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, Optional.of("1")));
+        String what = "set flush.messages=1 for topic " + topic.name();
+        return broker.controller().alterConfigs(List.of(change), false, TIMEOUT).whenComplete((answer, failure) -> {
+            if (failure != null) {
+                failed(what, failure.toString());
+            } else if (answer.results().get(0).error() != Errors.NONE) {
+                failed(what, answer.results().get(0).message());
+            }
+        });
     }
 
     private CompletionStage<?> raise(TopicImage topic, int replicas, Map<Integer, Optional<String>> racks) {
@@ -93,18 +122,19 @@ final class PartTopics implements AutoCloseable {
                 moves.size(),
                 topic.name(),
                 replicas);
+        String what = "add replicas to topic " + topic.name();
         return broker.controller()
                 .reassignPartitions(moves, true, TIMEOUT)
                 .thenCompose(answer -> {
                     answer.results().stream()
                             .filter(result -> result.error() != Errors.NONE)
                             .findFirst()
-                            .ifPresent(refused -> failed(topic, refused.message()));
+                            .ifPresent(refused -> failed(what, refused.message()));
                     return unpin(topic, moves);
                 })
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        failed(topic, failure.toString());
+                        failed(what, failure.toString());
                     }
                 });
     }
@@ -133,9 +163,9 @@ final class PartTopics implements AutoCloseable {
                 : broker.controller().alterConfigs(List.of(order), false, TIMEOUT);
     }
 
-    private synchronized void failed(TopicImage topic, String why) {
+    private synchronized void failed(String what, String why) {
         turn = (turn + 1) % Short.MAX_VALUE;
-        failures.warn(System.nanoTime(), "cannot add replicas to topic " + topic.name() + ", and will retry: " + why);
+        failures.warn(System.nanoTime(), "cannot " + what + ", and will retry: " + why);
     }
 
     @Override
