@@ -15,6 +15,9 @@ replicas: 3
 # Broker settings (docs/settings.md). The chart sets default.replication.factor=3, and from three nodes on min.insync.replicas=2.
 settings: {}
 
+# Acknowledges a record only when the disks have it, so that no power failure takes it (docs/durability.md).
+durable: false
+
 storage:
   # To raise it, follow "Grow the volumes" in docs/kubernetes.md.
   size: 10Gi

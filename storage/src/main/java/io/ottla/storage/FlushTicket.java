@@ -31,6 +31,7 @@ public final class FlushTicket {
     private final List<Path> smallFiles;
     private final boolean namesChanged;
     private final boolean folderIsNew;
+    private final LogWriteAhead.@Nullable Part part;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
 
@@ -44,7 +45,8 @@ public final class FlushTicket {
             List<OpenFile> logs,
             List<Path> smallFiles,
             boolean namesChanged,
-            boolean folderIsNew) {
+            boolean folderIsNew,
+            LogWriteAhead.@Nullable Part part) {
         this.disk = disk;
         this.root = root;
         this.directory = directory;
@@ -55,6 +57,7 @@ public final class FlushTicket {
         this.smallFiles = List.copyOf(smallFiles);
         this.namesChanged = namesChanged;
         this.folderIsNew = folderIsNew;
+        this.part = part;
     }
 
     /** First offset that this flush does not cover. */
@@ -65,6 +68,19 @@ public final class FlushTicket {
     /** The indexes of the segments below are covered, too. */
     long indexedTo() {
         return indexedTo;
+    }
+
+    LogWriteAhead.@Nullable Part part() {
+        return part;
+    }
+
+    /** Whether it shares one fsync of the {@link WriteAheadLog} with the other tickets that wait. Those should be forced on one thread. */
+    public boolean isWrittenAhead() {
+        return entry() != null;
+    }
+
+    private WriteAheadLog.@Nullable Entry entry() {
+        return part == null ? null : part.entry();
     }
 
     long truncations() {
@@ -116,6 +132,10 @@ public final class FlushTicket {
 
     private void forceAll() {
         try {
+            WriteAheadLog.Entry entry = entry();
+            if (entry != null && entry.commit()) {
+                return;
+            }
             for (OpenFile log : logs) {
                 log.force();
             }

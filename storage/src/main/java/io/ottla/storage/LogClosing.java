@@ -12,9 +12,13 @@ final class LogClosing {
         log.flush.awaitHandedOut();
         log.writeEpochs(log.epochs());
         log.sealed.noteAtClose(log.segments, log.flush.isWritten());
-        if (!log.flush.isWritten()) {
-            return;
+        if (log.flush.isWritten()) {
+            force(log);
         }
+        log.flush.writeAhead().leave();
+    }
+
+    private static void force(LogState log) throws IOException {
         log.segments.active().flushIndexes();
         // A repair believes the snapshot behind a hole, and the producers may have been rebuilt without its batches.
         if (log.view().holes().stream().noneMatch(hole -> hole.damage() == null && hole.to() == log.endOffset)) {

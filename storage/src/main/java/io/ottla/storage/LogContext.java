@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param reserve the room that appends leave, if the options say so
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
+ * @param writeAhead makes small appends of many logs durable together
  * @param cutTails the stray logs with committed records that a replica has cut
  */
 public record LogContext(
@@ -30,12 +31,15 @@ public record LogContext(
         DiskReserve reserve,
         DirectoryCheckpoints checkpoints,
         ThreadLocal<BatchValidator> validators,
+        WriteAheadLog writeAhead,
         Set<Path> cutTails) {
+    /** For a directory that the caller has locked. Its segments have all acknowledged records afterwards. */
     public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
         DiskReserve reserve = new DiskReserve(disk, root);
         if (options.keepsReserve()) {
             reserve.releaseIfNeeded();
         }
+        WriteAheadReplay.run(disk, root);
         return new LogContext(
                 disk,
                 root,
@@ -44,6 +48,7 @@ public record LogContext(
                 reserve,
                 DirectoryCheckpoints.read(disk, root),
                 ThreadLocal.withInitial(BatchValidator::new),
+                new WriteAheadLog(disk, root, options, reserve),
                 ConcurrentHashMap.newKeySet());
     }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which part of a log is durable and which still needs an fsync. Owned by the log's single writer;
@@ -17,6 +18,7 @@ final class LogFlush {
     private final Path directory;
     private final Path epochFile;
     private final UnforcedCut cut;
+    private final LogWriteAhead writeAhead;
     private volatile long flushedOffset;
 
     /** Where the first segment starts of which not all files may be on the disk as they are: the one that was active when the last flush began. */
@@ -35,6 +37,7 @@ final class LogFlush {
         this.directory = directory;
         this.epochFile = epochFile;
         this.cut = new UnforcedCut(context.disk(), directory);
+        this.writeAhead = new LogWriteAhead(context, directory);
         this.flushedOffset = flushedOffset;
         this.unforcedBase = unforcedBase;
         this.lastFlushMs = nowMs;
@@ -42,7 +45,7 @@ final class LogFlush {
         this.identityUnforced = flushedOffset == 0;
     }
 
-    /** All records below are on the disk. */
+    /** All records below are on the disk, in their segments or in the write-ahead log. */
     long flushedOffset() {
         return flushedOffset;
     }
@@ -92,6 +95,10 @@ final class LogFlush {
         return cut;
     }
 
+    LogWriteAhead writeAhead() {
+        return writeAhead;
+    }
+
     /** Forces a cut on this thread, unless a flush has done so. */
     void forceCut(SegmentList segments) throws IOException {
         if (!cut.isPending()) {
@@ -138,18 +145,34 @@ final class LogFlush {
     FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) {
         writeBehind.flushStarted(segments.active().size(), nowMs);
         int sealed = segments.size() - 1;
-        return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed);
+        return prepare(segments, segments.active().baseOffset(), truncations, sealed, sealed, null);
     }
 
     FlushTicket prepare(SegmentList segments, long endOffset, long truncations, long nowMs) {
+        return prepareAll(segments, endOffset, truncations, nowMs, null);
+    }
+
+    /** As {@link #prepare}, through the write-ahead log if a few records are all that needs a flush. */
+    FlushTicket prepareAwaited(SegmentList segments, long endOffset, long truncations, long nowMs) throws IOException {
+        namesUnforced |= writeAhead.stamp(segments.active());
+        boolean onlyRecords = !isFolderUnforced() && handedOut.stream().allMatch(FlushTicket::isOver);
+        return prepareAll(segments, endOffset, truncations, nowMs, writeAhead.prepare(segments.active(), onlyRecords));
+    }
+
+    private FlushTicket prepareAll(
+            SegmentList segments, long endOffset, long truncations, long nowMs, LogWriteAhead.@Nullable Part part) {
         lastFlushMs = nowMs;
         writeBehind.flushStarted(0, nowMs);
-        return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1);
+        return prepare(segments, endOffset, truncations, segments.size(), segments.size() - 1, part);
+    }
+
+    private boolean isFolderUnforced() {
+        return namesUnforced || epochsUnforced || identityUnforced || cut.isPending();
     }
 
     /** As {@link #prepare}, with the indexes of the active segment: after a clean shutdown they are believed. */
     FlushTicket prepareClosing(SegmentList segments, long endOffset, long truncations) {
-        return prepare(segments, endOffset, truncations, segments.size(), segments.size());
+        return prepare(segments, endOffset, truncations, segments.size(), segments.size(), null);
     }
 
     /** The log is being closed: waits for forcing that is under way, and notes what nobody will force any more. Throws what that threw. */
@@ -167,10 +190,17 @@ final class LogFlush {
     void flushed(FlushTicket ticket) throws IOException {
         flushedOffset = Math.max(flushedOffset, ticket.endOffset());
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
+        writeAhead.flushed(ticket);
         cut.forced();
     }
 
-    private FlushTicket prepare(SegmentList segments, long endOffset, long truncations, int logsUpTo, int indexesUpTo) {
+    private FlushTicket prepare(
+            SegmentList segments,
+            long endOffset,
+            long truncations,
+            int logsUpTo,
+            int indexesUpTo,
+            LogWriteAhead.@Nullable Part part) {
         List<OpenFile> logs = new ArrayList<>();
         List<Path> smallFiles = new ArrayList<>();
         int first = firstUnforced(segments);
@@ -202,8 +232,9 @@ final class LogFlush {
                 truncations,
                 logs,
                 smallFiles,
-                namesUnforced || epochsUnforced || identityUnforced || cut.isPending(),
-                identityUnforced);
+                isFolderUnforced(),
+                identityUnforced,
+                part);
         epochsUnforced = false;
         identityUnforced = false;
         namesUnforced = false;

@@ -141,6 +141,7 @@ final class LogMending {
         if (!log.view().holes().contains(refill.hole)) {
             return false;
         }
+        log.flush.writeAhead().replacingBelow(refill.hole.to());
         if (refill.outdatesIndexes) {
             deleteIndexesFrom(refill.hole.to());
         }

@@ -52,12 +52,16 @@ final class LogTruncation {
     private void cutTo(int index, long offset) throws IOException {
         Segment last = log.segments.get(index);
         Cut cut = find(last.view(), offset, log.view().holes());
+        if (kept != null) {
+            log.flush.writeAhead().leave();
+        }
         if (kept != null && cut.position < last.size()) {
             kept.copy(last.view(), cut.position, cut.endOffset);
         }
         List<Hole> left = cutHole(cut.endOffset, offset);
         SegmentView[] before = Arrays.copyOf(log.segments.sealedViews(), index);
         begin(cut.endOffset, left, last.baseOffset(), before, last.view().cutTo(cut.position));
+        log.flush.writeAhead().cutting(last.baseOffset(), cut.position);
         List<Segment> behind = log.segments.replaceFrom(index, last);
         if (kept != null) {
             kept.move(behind.subList(1, behind.size()));
@@ -94,6 +98,7 @@ final class LogTruncation {
     }
 
     private void restartAt(long offset, List<Hole> left) throws IOException {
+        log.flush.writeAhead().leave();
         if (kept != null && !log.view().holes().isEmpty()) {
             // A crash then leaves a log that lacks its start. A prefix would look whole, and could keep a key without
             // its tombstone.
@@ -134,6 +139,7 @@ final class LogTruncation {
         long offset = handover.offset();
         long end = log.endOffset;
         int firstLost = log.segments.floorIndex(lostFrom);
+        log.flush.writeAhead().leave();
         List<Segment> segments = beginEmpty(offset, List.of());
         if (lostFrom < end) {
             String why = "the log goes on from tiered storage, which lacks its records at offsets " + lostFrom + " to "

@@ -356,9 +356,16 @@ public final class PartitionLog implements AutoCloseable {
     /** What {@link #isFlushDue} asks for: after a roll only the sealed segments, otherwise all records. */
     public FlushTicket prepareDueFlush(long nowMs) {
         requireOpen();
-        return log.flush.isFullFlushDue(log.endOffset, log.config, nowMs)
-                ? prepareFlush(nowMs)
-                : log.flush.prepareSealed(log.segments, log.truncations.count(), nowMs);
+        if (!log.flush.isFullFlushDue(log.endOffset, log.config, nowMs)) {
+            return log.flush.prepareSealed(log.segments, log.truncations.count(), nowMs);
+        }
+        try {
+            return log.config.isDurable()
+                    ? log.flush.prepareAwaited(log.segments, log.endOffset, log.truncations.count(), nowMs)
+                    : prepareFlush(nowMs);
+        } catch (IOException failure) {
+            throw log.failed("preparing a flush", failure);
+        }
     }
 
     /** Notes that a ticket has been forced. Returns false when a truncation came in between, so that it says nothing about the log as it is now. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -39,7 +40,10 @@ final class SegmentInventory {
         SegmentInventory inventory = new SegmentInventory(context, directory);
         for (DirectoryEntry entry : context.disk().list(directory)) {
             boolean temporary = entry.name().endsWith(AtomicFile.TEMPORARY) && !KEPT.contains(entry.name());
-            if (temporary || entry.name().endsWith(SegmentFiles.DELETED)) {
+            Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());
+            if (stamp.isPresent()) {
+                SegmentStamp.removeLeft(context.disk(), directory, stamp.get());
+            } else if (temporary || entry.name().endsWith(SegmentFiles.DELETED)) {
                 context.disk().delete(directory.resolve(entry.name()));
             } else {
                 inventory.add(entry);

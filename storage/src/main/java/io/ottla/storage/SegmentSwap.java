@@ -39,6 +39,9 @@ final class SegmentSwap {
                 || !compacted.decide()) {
             return Optional.empty();
         }
+        log.flush
+                .writeAhead()
+                .replacingBelow(log.segments.get(index + replaced.size()).baseOffset());
         if (!begin(compacted)) {
             return Optional.empty();
         }

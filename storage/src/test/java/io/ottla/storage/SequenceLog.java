@@ -51,7 +51,7 @@ abstract class SequenceLog {
     PartitionLog log;
     int home;
     Uuid topic = new Uuid(1, 1);
-    LogConfig config = DELETED;
+    LogConfig config;
     long now = Fixture.NOW;
     long start;
     long safeEnd;
@@ -60,9 +60,18 @@ abstract class SequenceLog {
     boolean moved;
     boolean forgetful;
 
-    SequenceLog(long seed) {
+    /** Whether flushes are awaited, and so pass through the write-ahead log. */
+    final boolean durable;
+
+    SequenceLog(long seed, boolean durable) {
+        this.durable = durable;
+        this.config = withDurability(DELETED);
         this.random = new Random(seed);
         this.batches = new SequenceBatch.Maker(random, Sizes.BATCHES.ofSeed(seed, SEEDS_FOR_ALL_SIZES));
+    }
+
+    final LogConfig withDurability(LogConfig plain) {
+        return durable ? plain.toBuilder().flushMessages(1).build() : plain;
     }
 
     void tell(String what) {
@@ -156,6 +165,9 @@ abstract class SequenceLog {
             ticket.force();
             assertThat(log.flushed(ticket)).isTrue();
             safeEnd = Math.max(safeEnd, ticket.endOffset());
+            if (durable) {
+                forced(log.view().logEndOffset());
+            }
         }
     }
 

@@ -25,11 +25,14 @@ import java.util.Map;
  */
 final class SequenceRun extends SequenceLog {
     private static final int BEGIN_ANEW = 0;
+    private static final int WRITE_AHEAD_BYTES = 500;
 
     private boolean halfGone;
 
-    SequenceRun(long seed) {
-        super(seed);
+    private final List<Runnable> reclaims = new ArrayList<>();
+
+    SequenceRun(long seed, boolean durable) {
+        super(seed, durable);
         start(false);
     }
 
@@ -39,12 +42,28 @@ final class SequenceRun extends SequenceLog {
             now += random.nextInt(3_000);
             disk.setTime(now);
             step();
+            if (durable) {
+                acknowledge();
+            }
             check();
         }
     }
 
     List<String> trace() {
         return trace;
+    }
+
+    private void acknowledge() {
+        for (int flushes = random.nextInt(4); flushes > 0; flushes--) {
+            flushIfDue();
+            if (flushes > 1) {
+                append();
+            }
+        }
+        if (random.nextInt(3) == 0) {
+            reclaims.forEach(Runnable::run);
+            reclaims.clear();
+        }
     }
 
     private void step() {
@@ -71,7 +90,7 @@ final class SequenceRun extends SequenceLog {
         } else if (choice < 77) {
             compact();
         } else if (choice < 80) {
-            config = config.isCompacted() ? DELETED : COMPACTED;
+            config = withDurability(config.isCompacted() ? DELETED : COMPACTED);
             tell("policy " + config.cleanupPolicy());
             log.updateConfig(config);
         } else if (choice < 83) {
@@ -124,7 +143,13 @@ final class SequenceRun extends SequenceLog {
         try {
             switch (what) {
                 case BEGIN_ANEW -> beginAnew();
-                case 1 -> flush();
+                case 1 -> {
+                    if (durable) {
+                        flushIfDue();
+                    } else {
+                        flush();
+                    }
+                }
                 case 2 -> compact();
                 case 3 -> retain();
                 case 4 -> directories.forEach(LogDirectory::checkpoint);
@@ -190,11 +215,13 @@ final class SequenceRun extends SequenceLog {
     private void start(boolean mayHaveLost) {
         later.clear();
         begun.clear();
+        reclaims.clear();
         directories.clear();
         ROOTS.forEach(root -> directories.add(LogDirectory.open(disk, root, LogDirectoryOptions.DEFAULT)));
         SecondLogs.remove(directories).forEach(Deletion::run);
         for (int i = 0; i < directories.size(); i++) {
             LogDirectory directory = directories.get(i);
+            directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaims::add);
             directory
                     .futures()
                     .found()

@@ -6,6 +6,7 @@ import io.ottla.actors.config.Cordon;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;
+import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.StorageException;
@@ -25,6 +26,10 @@ import org.slf4j.LoggerFactory;
 final class DiskOfNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskOfNode.class);
     private static final int READ_THREADS = 8;
+
+    /** A file system commits the fsyncs that wait at the same time together. */
+    private static final int FLUSH_THREADS = 16;
+
     private static final long IDLE_SECONDS = 10;
     private static final long LAST_WORK_SECONDS = 30;
 
@@ -33,6 +38,8 @@ final class DiskOfNode implements AutoCloseable {
     private final DirectoryWork work;
     private final ExecutorService disk;
     private final ExecutorService flushes;
+    private final ExecutorService writeAhead;
+    private final FlushRounds rounds;
     private final ExecutorService writeBack;
     private final ExecutorService reads;
     private final AtomicBoolean tending = new AtomicBoolean();
@@ -46,7 +53,9 @@ final class DiskOfNode implements AutoCloseable {
         this.directory = directory;
         this.work = new DirectoryWork(directory);
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
-        this.flushes = awaitedPool("ottla-flush-" + number, 1);
+        this.flushes = awaitedPool("ottla-flush-" + number, FLUSH_THREADS);
+        this.writeAhead = awaitedPool("ottla-write-ahead-" + number, 1);
+        this.rounds = new FlushRounds(writeAhead);
         this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
     }
@@ -107,7 +116,11 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     PartitionActor.DiskThreads threads() {
-        return new PartitionActor.DiskThreads(this::execute, flushes, writeBack);
+        return new PartitionActor.DiskThreads(this::execute, flushes, rounds, writeBack);
+    }
+
+    void startWriteAhead() {
+        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, writeBack);
     }
 
     /** The threads for reads that clients wait for. */
@@ -164,10 +177,11 @@ final class DiskOfNode implements AutoCloseable {
     @Override
     public void close() {
         boolean flushed = finish(flushes);
+        boolean writtenAhead = finish(writeAhead);
         boolean written = finish(writeBack);
         boolean read = finish(reads);
         boolean done = finish(disk);
-        if (!flushed || !written || !read || !done) {
+        if (!flushed || !writtenAhead || !written || !read || !done) {
             throw new IllegalStateException("threads are still at work on the log directory " + directory.path());
         }
         try {

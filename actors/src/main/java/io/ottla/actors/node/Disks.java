@@ -7,6 +7,7 @@ import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.ReplicaLocation;
@@ -52,6 +53,9 @@ public final class Disks implements AutoCloseable {
     public static final String DISPATCHER_PREFIX = "ottla.log-dir-dispatcher-";
 
     private static final int MAX_WISHES = 10_000;
+
+    /** Older versions would start without the records that are only in a write-ahead log. */
+    private static final int WRITE_AHEAD_LEVEL = 4;
 
     private final List<DiskOfNode> disks;
     private final List<Path> absent;
@@ -377,6 +381,13 @@ public final class Disks implements AutoCloseable {
     /** Whether some directory is offline. */
     public boolean anyFailed() {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
+    }
+
+    /** Starts the write-ahead logs if the cluster's level allows them. */
+    void followLevel(MetadataImage image) {
+        if (Feature.OTTLA_VERSION.level(image) >= WRITE_AHEAD_LEVEL) {
+            disks.forEach(DiskOfNode::startWriteAhead);
+        }
     }
 
     /** Has each directory keep its reserve. */

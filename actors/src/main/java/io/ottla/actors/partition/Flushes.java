@@ -44,7 +44,7 @@ final class Flushes {
     }
 
     private boolean areAwaited() {
-        return log.config().flushMessages() == 1;
+        return log.config().isDurable();
     }
 
     /** Starts an fsync if none is running and one is due. After a failed one the next is always due, so that an idle log loses its warning. */
@@ -57,7 +57,7 @@ final class Flushes {
         forcing = true;
         FlushTicket ticket = watch.step(() -> watch.isFailing() ? log.prepareFlush(now) : log.prepareDueFlush(now));
         LogDirectory directory = replica.home().directory();
-        Executor threads = replica.flushes(areAwaited() || awaitsCut());
+        Executor threads = replica.flushes(ticket, areAwaited() || awaitsCut());
         var unused = CompletableFuture.runAsync(
                         () -> watch.run(ticket::force), job -> replica.host().runInBackground(threads, 0, job))
                 .whenComplete(

@@ -187,12 +187,13 @@ public final class PartitionActor {
      *
      * @param disk recovery, deletion, reads of cold files
      * @param flushes fsyncs that acknowledgements wait for
+     * @param writeAhead those of them that share one fsync of the write-ahead log
      * @param writeBack all other fsyncs, which may be large
      */
-    public record DiskThreads(Executor disk, Executor flushes, Executor writeBack) {
+    public record DiskThreads(Executor disk, Executor flushes, Executor writeAhead, Executor writeBack) {
         /** With one executor for all fsyncs. */
         public DiskThreads(Executor disk, Executor flushes) {
-            this(disk, flushes, flushes);
+            this(disk, flushes, flushes, flushes);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.storage.FlushTicket;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
@@ -54,7 +55,10 @@ record Replica(
     }
 
     /** Where files are forced: apart from the others, so that a recovery never delays an acknowledgement. */
-    Executor flushes(boolean awaited) {
+    Executor flushes(FlushTicket ticket, boolean awaited) {
+        if (ticket.isWrittenAhead()) {
+            return home().threads().writeAhead();
+        }
         return awaited ? home().threads().flushes() : home().threads().writeBack();
     }
 

@@ -3,9 +3,17 @@ package io.ottla.actors.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.storage.Fixture;
+import io.ottla.storage.FlushTicket;
 import io.ottla.storage.LogDirectoryOptions;
+import io.ottla.storage.PartitionLog;
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DisksTest {
     private static final Uuid ORDERS = new Uuid(7, 7);
@@ -98,6 +108,23 @@ class DisksTest {
         } finally {
             hang.complete(null);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void writeAheadLogsNeedLevelFour(int level) {
+        disks.followLevel(MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(level)));
+        PartitionLog log =
+                Fixture.open(first, LogConfig.builder().flushMessages(1).build());
+
+        for (String value : List.of("first", "second")) {
+            Fixture.append(log, Fixture.batch(value));
+            FlushTicket ticket = log.prepareDueFlush(Fixture.NOW);
+            ticket.force();
+            log.flushed(ticket);
+        }
+
+        assertThat(Files.exists(a.resolve("write-ahead-0"))).isEqualTo(level == 4);
     }
 
     private LogDirectory place(int partition) {

@@ -102,4 +102,9 @@ public record LogConfig(
     public boolean isDeleted() {
         return cleanupPolicy.contains(CleanupPolicy.DELETE);
     }
+
+    /** Whether a record is acknowledged only when the disk has it. */
+    public boolean isDurable() {
+        return flushMessages == 1;
+    }
 }

@@ -10,6 +10,7 @@ import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.SegmentFiles;
+import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
@@ -46,6 +47,7 @@ import org.slf4j.LoggerFactory;
  * recovery-point-offset-checkpoint    below it, everything is on disk
  * log-start-offset-checkpoint
  * replication-offset-checkpoint       high watermarks
+ * write-ahead-0, write-ahead-1         see {@link WriteAheadLog}; never there after a clean shutdown
  * topic-0/                            see {@link PartitionLog}
  * </pre>
  *
@@ -168,6 +170,11 @@ public final class LogDirectory implements AutoCloseable {
     /** The copies on their way here from other log directories. */
     public FutureLogs futures() {
         return futures;
+    }
+
+    /** Makes the small appends of its durable logs durable together, once it is started. */
+    public WriteAheadLog writeAhead() {
+        return context.writeAhead();
     }
 
     /** The logs that nothing claims. */
@@ -329,6 +336,7 @@ public final class LogDirectory implements AutoCloseable {
                     path);
         }
         context.handles().sweepIdle();
+        context.writeAhead().reclaim();
     }
 
     /** Keeps the file of the {@link DiskReserve}. To be called about once a second, by one thread at a time. */
@@ -381,7 +389,7 @@ public final class LogDirectory implements AutoCloseable {
      */
     @Override
     public void close() {
-        try {
+        try (WriteAheadLog writeAhead = context.writeAhead()) {
             boolean clean = unchecked.isEmpty();
             for (PartitionLog log : logs.values()) {
                 log.close();
@@ -390,6 +398,7 @@ public final class LogDirectory implements AutoCloseable {
             clean &= futures.close();
             writeCheckpoints();
             if (clean) {
+                writeAhead.delete();
                 CleanShutdownFile.write(context.disk(), path);
             }
         } catch (IOException failure) {

@@ -8,6 +8,8 @@ public enum FileAccess {
     READ,
     /** Writing to it. */
     WRITE,
+    /** Giving it another name. */
+    RENAME,
     /** An fsync of it. */
     FORCE
 }

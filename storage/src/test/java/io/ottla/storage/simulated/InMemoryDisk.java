@@ -202,6 +202,7 @@ public final class InMemoryDisk implements Disk {
         requireWorking();
         Path source = from.normalize();
         Path target = to.normalize();
+        interfere(FileAccess.RENAME, source);
         if (directories.contains(source)) {
             renameBelow(source, target);
             return;

@@ -13,12 +13,14 @@ import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.Brokers;
 import io.ottla.storage.Deletion;
+import io.ottla.storage.LogContext;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A node: what its process knows, and what its disk keeps when the process is gone. */
 final class SimulatedNode implements Brokers {
+    private static final int WRITE_AHEAD_BYTES = 4_000;
+    private static final long RECLAIM_MS = 200;
     private static final Path LOGS = Path.of("/logs");
 
     private final int id;
@@ -154,6 +158,8 @@ final class SimulatedNode implements Brokers {
         incarnation = Optional.of(new UUID(random.nextLong(), random.nextLong()));
         paused = false;
         directory = LogDirectory.open(disk, LOGS, LogDirectoryOptions.DEFAULT);
+        UUID process = incarnation();
+        directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaim -> after(process, RECLAIM_MS, reclaim));
     }
 
     void pause(boolean on) {
@@ -190,7 +196,17 @@ final class SimulatedNode implements Brokers {
         kill();
         mayLack = !rules.forced();
         disk.powerGone(random);
+        replayWriteAheadLog();
         logs.forEach((partition, log) -> log.readFiles(disk, LOGS.resolve(SimulatedWorld.TOPIC + "-" + partition)));
+    }
+
+    /** The invariants look at the segments as the next start will find them. */
+    private void replayWriteAheadLog() {
+        try {
+            LogContext.create(disk, LOGS, LogDirectoryOptions.DEFAULT);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** The machine is gone; another one with an empty disk gets its number. */

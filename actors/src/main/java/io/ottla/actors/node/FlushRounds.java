@@ -1,0 +1,51 @@
+package io.ottla.actors.node;
+
+import io.ottla.actors.reply.WakeUps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Runs the flushes that share an fsync of the write-ahead log. Its thread wakes when the partitions have ended their round, and wakes
+ * theirs when it has ended its own. The queue holds at most one flush of each log. Thread-safe.
+ */
+final class FlushRounds implements Executor {
+    private final Queue<Runnable> flushes = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final Executor thread;
+    private final Runnable wake = this::wake;
+
+    FlushRounds(Executor thread) {
+        this.thread = thread;
+    }
+
+    @Override
+    public void execute(Runnable flush) {
+        flushes.add(flush);
+        WakeUps.soon(wake);
+    }
+
+    private void wake() {
+        if (!flushes.isEmpty() && scheduled.compareAndSet(false, true)) {
+            try {
+                thread.execute(this::round);
+            } catch (RejectedExecutionException closed) {
+                // The logs are closed, so their flushes only release files.
+                round();
+            }
+        }
+    }
+
+    private void round() {
+        scheduled.set(false);
+        List<Runnable> round = new ArrayList<>();
+        for (Runnable flush = flushes.poll(); flush != null; flush = flushes.poll()) {
+            round.add(flush);
+        }
+        WakeUps.after(() -> round.forEach(Runnable::run));
+    }
+}

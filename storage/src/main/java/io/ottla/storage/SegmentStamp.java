@@ -1,0 +1,161 @@
+package io.ottla.storage;
+
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.FileHandle;
+import io.ottla.storage.disk.ForceFailedException;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.OpenFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * An empty file beside a segment, which ties entries of the {@link WriteAheadLog} to it. Its name has a random id, and a limit after a
+ * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A folder
+ * that is deleted or made anew has no stamp, and gets no entry.
+ *
+ * <p>{@link #read} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
+ */
+final class SegmentStamp {
+    private static final String SUFFIX = ".stamp" + AtomicFile.TEMPORARY;
+    private static final Pattern NAME =
+            Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?" + Pattern.quote(SUFFIX));
+    private static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    private final Disk disk;
+    private final Path folder;
+    private final long baseOffset;
+    private final FileHandle segment;
+    // Users cannot guess it, so no record passes for an entry.
+    private final long id = Uuid.randomUuid().getLeastSignificantBits();
+
+    private int limit = NO_LIMIT;
+    private volatile boolean removed;
+
+    /** A stamp on the disk. Its entries count for the bytes of {@code segment} below {@code limit}. */
+    record Found(long id, Path file, Path segment, int limit) {}
+
+    private SegmentStamp(Disk disk, Path folder, Segment segment) {
+        this.disk = disk;
+        this.folder = folder;
+        this.baseOffset = segment.baseOffset();
+        this.segment = segment.log();
+    }
+
+    /** It survives a power failure once its folder is forced. */
+    static SegmentStamp create(Disk disk, Path folder, Segment segment) throws IOException {
+        SegmentStamp stamp = new SegmentStamp(disk, folder, segment);
+        disk.open(stamp.file(NO_LIMIT), Disk.Mode.CREATE).close();
+        return stamp;
+    }
+
+    static List<Found> in(Disk disk, Path folder) throws IOException {
+        List<Found> found = new ArrayList<>();
+        disk.list(folder).forEach(entry -> parse(folder, entry.name()).ifPresent(found::add));
+        return found;
+    }
+
+    static Optional<Found> parse(Path folder, String fileName) {
+        Matcher name = NAME.matcher(fileName);
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Found(
+                HexFormat.fromHexDigitsToLong(name.group(2)),
+                folder.resolve(fileName),
+                folder.resolve(name.group(1) + SegmentFiles.LOG),
+                name.group(3) == null ? NO_LIMIT : HexFormat.fromHexDigits(name.group(3))));
+    }
+
+    /** Removes the stamp of a log that was abandoned. Its acknowledged records may be only in the write-ahead log until then. */
+    static void removeLeft(Disk disk, Path folder, Found left) throws IOException {
+        forceIfThere(disk, left.segment());
+        disk.delete(left.file());
+        disk.syncDirectory(folder);
+    }
+
+    long id() {
+        return id;
+    }
+
+    long baseOffset() {
+        return baseOffset;
+    }
+
+    /** Whether a truncation has limited it, so that it takes no more entries. */
+    boolean isLimited() {
+        return limit != NO_LIMIT;
+    }
+
+    /** Comes before the segment is cut at this position. */
+    void limitTo(int position) throws IOException {
+        if (position < limit) {
+            disk.rename(file(limit), file(position));
+            limit = position;
+        }
+    }
+
+    /** The segment has been forced since the last entry. */
+    void remove() throws IOException {
+        disk.delete(file(limit));
+        removed = true;
+    }
+
+    /** Fills the buffer from this position of the segment. Returns false if the segment has left its log. */
+    boolean read(ByteBuffer into, int position) throws IOException {
+        Optional<OpenFile> open = removed ? Optional.empty() : segment.tryAcquire();
+        if (open.isEmpty()) {
+            return false;
+        }
+        try {
+            Io.readFully(open.get().channel(), into, position);
+            return true;
+        } finally {
+            open.get().release();
+        }
+    }
+
+    /** Makes the entries so far needless. Throws {@link ForceFailedException} if the disk fails. */
+    void forceSegment() throws IOException {
+        if (removed) {
+            return;
+        }
+        Optional<OpenFile> open = segment.tryAcquire();
+        if (open.isEmpty()) {
+            // An abandoned log gives up its handles, and keeps its files.
+            forceIfThere(disk, SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG));
+            return;
+        }
+        try {
+            open.get().force();
+        } catch (IOException failure) {
+            throw new ForceFailedException(segment.path() + ": fsync failed", failure);
+        } finally {
+            open.get().release();
+        }
+    }
+
+    private static void forceIfThere(Disk disk, Path segment) throws IOException {
+        try (FileChannel channel = disk.open(segment, Disk.Mode.READ_WRITE)) {
+            Io.force(channel, segment);
+        } catch (NoSuchFileException deleted) {
+            return;
+        }
+    }
+
+    private Path file(int position) {
+        HexFormat hex = HexFormat.of();
+        String limited = position == NO_LIMIT ? "" : "." + hex.toHexDigits(position);
+        return SegmentFiles.path(folder, baseOffset, "." + hex.toHexDigits(id) + limited + SUFFIX);
+    }
+}

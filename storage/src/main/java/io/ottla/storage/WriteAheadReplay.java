@@ -1,0 +1,125 @@
+package io.ottla.storage;
+
+import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.disk.StorageException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes what a {@link WriteAheadLog} has left back into the segments, before anything else reads them (safety rule R14). It may end at
+ * any point and be repeated.
+ *
+ * <p>Entries need no order, and old ones do no harm: each has bytes that its segment had, and a {@link SegmentStamp} that says so. They are
+ * written although the segment may seem to have them, because after a failed fsync only the page cache does. What a damaged entry
+ * leaves missing is damage of that log, which its recovery judges.
+ */
+final class WriteAheadReplay {
+    private static final Logger LOG = LoggerFactory.getLogger(WriteAheadReplay.class);
+
+    private static final int BLOCK_BYTES = 4_096;
+
+    private final Disk disk;
+    private final Map<Long, SegmentStamp.Found> stamps = new HashMap<>();
+
+    private WriteAheadReplay(Disk disk) {
+        this.disk = disk;
+    }
+
+    /** Replays and deletes the write-ahead log of a locked directory, if it has one. */
+    static void run(Disk disk, Path root) throws IOException {
+        List<Path> files =
+                WriteAheadFile.paths(root).stream().filter(disk::exists).toList();
+        if (files.isEmpty()) {
+            return;
+        }
+        WriteAheadReplay replay = new WriteAheadReplay(disk);
+        replay.findStamps(root);
+        for (Path file : files) {
+            replay.entriesOf(replay.read(file)).forEach(replay::writeBack);
+        }
+        for (Path file : files) {
+            disk.delete(file);
+        }
+        disk.syncDirectory(root);
+        for (SegmentStamp.Found stamp : replay.stamps.values()) {
+            disk.delete(stamp.file());
+        }
+        LOG.info("{}: replayed the write-ahead log for {} segments", root, replay.stamps.size());
+    }
+
+    private void findStamps(Path root) throws IOException {
+        for (DirectoryEntry entry : disk.list(root)) {
+            if (entry.directory() && PartitionFolder.parse(entry.name()).isPresent()) {
+                SegmentStamp.in(disk, root.resolve(entry.name())).forEach(stamp -> stamps.put(stamp.id(), stamp));
+            }
+        }
+    }
+
+    /** Blocks that cannot be read count as zeros (safety rule R11). */
+    private ByteBuffer read(Path file) throws IOException {
+        try (FileChannel channel = disk.open(file, Disk.Mode.READ)) {
+            ByteBuffer content = ByteBuffer.allocate((int) Math.min(channel.size(), WriteAheadLog.FILE_BYTES));
+            int unreadable = 0;
+            for (int at = 0; at < content.limit(); at += BLOCK_BYTES) {
+                try {
+                    Io.readUpTo(channel, content.slice(at, Math.min(BLOCK_BYTES, content.limit() - at)), at);
+                } catch (ReadFailedException failure) {
+                    unreadable++;
+                }
+            }
+            if (unreadable > 0) {
+                LOG.error(
+                        "{}: {} blocks cannot be read; if the power has failed, logs may lack their newest records",
+                        file,
+                        unreadable);
+            }
+            return content;
+        }
+    }
+
+    private Map<SegmentStamp.Found, List<WriteAheadEntry>> entriesOf(ByteBuffer file) {
+        Map<SegmentStamp.Found, List<WriteAheadEntry>> entries = new LinkedHashMap<>();
+        for (int at = 0; at <= file.limit() - WriteAheadEntry.HEADER_BYTES; ) {
+            Optional<WriteAheadEntry> entry = WriteAheadEntry.at(file, at, stamps::containsKey);
+            if (entry.isPresent()) {
+                entries.computeIfAbsent(
+                                Objects.requireNonNull(stamps.get(entry.get().stamp())), unused -> new ArrayList<>())
+                        .add(entry.get());
+            }
+            at += entry.isPresent() ? entry.get().sizeInBytes() : 1;
+        }
+        return entries;
+    }
+
+    /** A segment that is gone was deleted by retention, or is a hole. */
+    private void writeBack(SegmentStamp.Found stamp, List<WriteAheadEntry> entries) {
+        if (!disk.exists(stamp.segment())) {
+            return;
+        }
+        try (FileChannel segment = disk.open(stamp.segment(), Disk.Mode.READ_WRITE)) {
+            for (WriteAheadEntry entry : entries) {
+                int length = Math.min(entry.bytes().limit(), Math.max(0, stamp.limit() - entry.position()));
+                Io.writeFully(segment, entry.bytes().slice(0, length), entry.position());
+            }
+            Io.force(segment, stamp.segment());
+        } catch (IOException failure) {
+            throw new StorageException(
+                    stamp.segment() + ": acknowledged records cannot be written back from the write-ahead log",
+                    failure);
+        }
+    }
+}
