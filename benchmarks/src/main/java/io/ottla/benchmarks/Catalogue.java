@@ -1,6 +1,7 @@
 package io.ottla.benchmarks;
 
 import io.ottla.benchmarks.broker.Compaction;
+import io.ottla.benchmarks.broker.DurableLoad;
 import io.ottla.benchmarks.broker.Failover;
 import io.ottla.benchmarks.broker.GroupLoad;
 import io.ottla.benchmarks.broker.Idle;
@@ -36,6 +37,7 @@ final class Catalogue implements Iterable<String> {
 
     static {
         ALL.put("keyed", KeyedLoad::measure);
+        ALL.put("durable", DurableLoad::measure);
         ALL.put("start", StartUp::oneNode);
         ALL.put("start-three", StartUp::threeNodes);
         ALL.put("throughput", WarmBenchmarks::oneNode);

@@ -17,7 +17,7 @@ import java.util.Map;
  * other, because three idle nodes would take CPU from the measured ones.
  */
 public final class KeyedLoad {
-    private static final int PARTITIONS = 48;
+    static final int PARTITIONS = 48;
     private static final double P99_LIMIT_MS = 20;
     private static final Duration EARLY = Duration.ofSeconds(60);
 
@@ -27,7 +27,7 @@ public final class KeyedLoad {
     private final Samples.Recorder recorder;
     private final int rate;
 
-    private KeyedLoad(Run run, Broker broker, KeyedClient client, String workload) {
+    KeyedLoad(Run run, Broker broker, KeyedClient client, String workload) {
         this.run = run;
         this.broker = broker;
         this.client = client;
@@ -44,14 +44,16 @@ public final class KeyedLoad {
                     String topic = cluster.clients().create(Clients.topic("keyed", PARTITIONS, nodes));
                     try (KeyedClient client =
                             new KeyedClient(run, program, cluster.clients().bootstrap(), topic)) {
-                        new KeyedLoad(run, cluster.broker(), client, workload).measure();
+                        KeyedLoad load = new KeyedLoad(run, cluster.broker(), client, workload);
+                        load.measureAtUsualRate();
+                        load.findHighestRate();
                     }
                 }
             }
         }
     }
 
-    private void measure() throws IOException {
+    void measureAtUsualRate() throws IOException {
         client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
         warmUp();
         for (int round = 1; round <= run.rounds(3); round++) {
@@ -66,6 +68,9 @@ public final class KeyedLoad {
             recorder.add("p99_ms", window.sample().p99Ms());
             recorder.noise(window.used().othersPercent());
         }
+    }
+
+    void findHighestRate() throws IOException {
         RateSearch search = new RateSearch(rate);
         while (!search.isDone()) {
             search.tried(holds(search.next()) || holds(search.next()));

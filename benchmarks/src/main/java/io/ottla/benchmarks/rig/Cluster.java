@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -44,6 +45,8 @@ public abstract class Cluster implements AutoCloseable {
     /** No broker waits for more group members, so that start times are comparable. */
     private final List<String> settings = new ArrayList<>(List.of("group.initial.rebalance.delay.ms=0"));
 
+    private final Map<String, String> variables = new HashMap<>();
+
     private boolean prepared;
 
     Cluster(String product, Place place, int size) {
@@ -60,6 +63,12 @@ public abstract class Cluster implements AutoCloseable {
     /** Adds settings of the form {@code NAME=VALUE} for the next start. */
     public Cluster with(String... more) {
         settings.addAll(List.of(more));
+        return this;
+    }
+
+    /** Adds a variable to the environment of the nodes. */
+    public Cluster withVariable(String name, String value) {
+        variables.put(name, value);
         return this;
     }
 
@@ -191,6 +200,10 @@ public abstract class Cluster implements AutoCloseable {
     /** A text for each node, separated by commas. */
     String each(IntFunction<String> text) {
         return IntStream.rangeClosed(1, size).mapToObj(text).collect(Collectors.joining(","));
+    }
+
+    Map<String, String> variables() {
+        return variables;
     }
 
     List<String> settings() {

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Apache Kafka from its Maven artifacts: combined KRaft nodes with the settings and JVM options of its distribution. */
 final class KafkaCluster extends Cluster {
@@ -57,7 +56,7 @@ final class KafkaCluster extends Cluster {
                 """);
         return Child.start(
                 log(node),
-                Map.of(),
+                variables(),
                 List.of(
                         Child.jdk("java"),
                         "-Xmx1g",

@@ -4,17 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Ottla as users start it: one node by {@code ottla dev}, several by {@code ottla start --join}. */
 final class OttlaCluster extends Cluster {
     private final Path launcher;
-    private final Map<String, String> environment;
 
-    OttlaCluster(String product, Place place, int size, Path launcher, Map<String, String> environment) {
+    OttlaCluster(String product, Place place, int size, Path launcher) {
         super(product, place, size);
         this.launcher = launcher;
-        this.environment = environment;
     }
 
     /** Has the launcher make its class archive. */
@@ -46,6 +43,6 @@ final class OttlaCluster extends Cluster {
                 "--http",
                 http(node).getAuthority()));
         settings().forEach(setting -> command.addAll(List.of("--set", setting)));
-        return Child.start(log(node), environment, command);
+        return Child.start(log(node), variables(), command);
     }
 }

@@ -112,14 +112,12 @@ public final class Run implements AutoCloseable {
             facts.put("kafka", options.kafkaVersion);
         } else if (product.equals(Results.OTHER_BUILD)) {
             Path launcher = options.other == null ? LAUNCHER : options.other.resolve("ottla");
-            cluster = new OttlaCluster(
-                    product,
-                    place,
-                    nodes,
-                    launcher,
-                    options.otherJit == null ? Map.of() : Map.of("OTTLA_JIT_OPTS", options.otherJit));
+            cluster = new OttlaCluster(product, place, nodes, launcher);
+            if (options.otherJit != null) {
+                cluster.withVariable("OTTLA_JIT_OPTS", options.otherJit);
+            }
         } else {
-            cluster = new OttlaCluster(product, place, nodes, LAUNCHER, Map.of());
+            cluster = new OttlaCluster(product, place, nodes, LAUNCHER);
         }
         return cluster.with(settings);
     }

@@ -1,0 +1,74 @@
+package io.ottla.benchmarks.broker;
+
+import io.ottla.benchmarks.rig.Child;
+import io.ottla.benchmarks.rig.Clients;
+import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** The {@link KeyedLoad} on one node that acknowledges only what its disk has, beside a peer that does not wait for its disk. */
+public final class DurableLoad {
+    private static final String USUAL = "48-partitions";
+    private static final String WITHOUT_FSYNC = "without-fsync";
+    private static final String SLOW_DISK = "slow-disk";
+
+    private final Run run;
+    private final Path program;
+    private final Path slowFlag;
+
+    private DurableLoad(Run run) throws IOException {
+        this.run = run;
+        this.program = KeyedClient.compile(run);
+        this.slowFlag = run.work("disk").resolve("slow");
+    }
+
+    public static void measure(Run run) throws Exception {
+        List<String> workloads =
+                run.workloads(USUAL, WITHOUT_FSYNC, "1000-partitions", "48-" + SLOW_DISK, "1000-" + SLOW_DISK);
+        DurableLoad load = new DurableLoad(run);
+        if (workloads.contains(USUAL)) {
+            try (Cluster peer = run.cluster(run.peerBroker(), 1).start()) {
+                load.measure(peer, USUAL);
+            }
+        }
+        try (Cluster ottla = run.cluster(Run.OTTLA, 1, "log.flush.interval.messages=1")
+                .withVariable("LD_PRELOAD", load.compileSlowDisk().toString())
+                .withVariable("SLOW_FSYNC", load.slowFlag.toString())
+                .start()) {
+            for (String workload : workloads) {
+                load.measure(ottla, workload);
+            }
+        }
+    }
+
+    private Path compileSlowDisk() throws IOException {
+        Path library = slowFlag.resolveSibling("slow_fsync.so");
+        String source = Run.CHECKOUT.resolve("benchmarks/slow_fsync.c").toString();
+        Child.complete(run.log("cc"), "cc", "-O2", "-shared", "-fPIC", "-o", library.toString(), source);
+        return library;
+    }
+
+    private void measure(Cluster cluster, String workload) throws Exception {
+        NewTopic topic = Clients.topic(workload, workload.startsWith("1000") ? 1_000 : KeyedLoad.PARTITIONS, 1);
+        if (workload.equals(WITHOUT_FSYNC)) {
+            topic.configs().put("flush.messages", String.valueOf(Long.MAX_VALUE));
+        }
+        cluster.clients().create(topic);
+        if (workload.endsWith(SLOW_DISK)) {
+            Files.createFile(slowFlag);
+        }
+        try (KeyedClient client =
+                new KeyedClient(run, program, cluster.clients().bootstrap(), workload)) {
+            KeyedLoad load = new KeyedLoad(run, cluster.broker(), client, workload);
+            load.measureAtUsualRate();
+            if (workload.equals(USUAL) || workload.equals(WITHOUT_FSYNC)) {
+                load.findHighestRate();
+            }
+        }
+        Files.deleteIfExists(slowFlag);
+    }
+}
