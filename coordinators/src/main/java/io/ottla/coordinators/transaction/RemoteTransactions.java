@@ -4,6 +4,7 @@ import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -20,9 +21,9 @@ public interface RemoteTransactions {
         public void writeMarkers(
                 int node,
                 TransactionEnd end,
-                Set<TopicPartition> partitions,
+                Map<TopicPartition, MarkerAttempt> partitions,
                 BiConsumer<TopicPartition, Errors> answer) {
-            partitions.forEach(partition -> answer.accept(partition, Errors.NOT_LEADER_OR_FOLLOWER));
+            partitions.keySet().forEach(partition -> answer.accept(partition, Errors.NOT_LEADER_OR_FOLLOWER));
         }
 
         @Override
@@ -41,7 +42,10 @@ public interface RemoteTransactions {
 
     /** Ends a transaction in partitions that this node leads. */
     void writeMarkers(
-            int node, TransactionEnd end, Set<TopicPartition> partitions, BiConsumer<TopicPartition, Errors> answer);
+            int node,
+            TransactionEnd end,
+            Map<TopicPartition, MarkerAttempt> partitions,
+            BiConsumer<TopicPartition, Errors> answer);
 
     /** Adds partitions to a transaction that this node coordinates, or looks for them in it (KIP-890). */
     void enter(int node, Entry entry, Reply<PartitionsAnswer> reply);

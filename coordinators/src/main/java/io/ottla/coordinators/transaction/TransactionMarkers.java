@@ -8,14 +8,17 @@ import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
+import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.group.GroupCoordinators;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -27,6 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class TransactionMarkers {
     private static final int ANY_LEADER_EPOCH = -1;
+    private static final int MAX_SENDERS = 1_000;
 
     private final MetadataCache metadata;
     private final PartitionRegistry partitions;
@@ -34,6 +38,11 @@ public final class TransactionMarkers {
     private final int nodeId;
     private final RemoteTransactions remote;
     private final Clock clock;
+    private final long sender = ThreadLocalRandom.current().nextLong();
+    private final AtomicLong failures = new AtomicLong();
+
+    /** The most failures that each other node has told of, the one heard longest ago first. Guarded by itself. */
+    private final Map<Long, Long> failuresBySender = new LinkedHashMap<>(16, 0.75f, true);
 
     /**
      * The markers of a node.
@@ -65,17 +74,24 @@ public final class TransactionMarkers {
     /** Ends a transaction in partitions wherever they are led; answers for each, on any thread. */
     void writeEverywhere(
             Set<TopicPartition> partitions, TransactionEnd end, BiConsumer<TopicPartition, Errors> answer) {
-        Map<Integer, Set<TopicPartition>> elsewhere = new HashMap<>();
+        Map<Integer, Map<TopicPartition, MarkerAttempt>> elsewhere = new HashMap<>();
+        long failedSoFar = failures.get();
         for (TopicPartition partition : partitions) {
-            int leader = find(partition).map(PartitionImage::leader).orElse(nodeId);
-            if (leader == nodeId || leader == PartitionImage.NO_LEADER) {
+            PartitionImage led = find(partition).orElse(null);
+            if (led == null || led.leader() == nodeId || !led.hasLeader()) {
                 write(partition, end, error -> answer.accept(partition, error));
             } else {
-                elsewhere.computeIfAbsent(leader, unused -> new HashSet<>()).add(partition);
+                elsewhere
+                        .computeIfAbsent(led.leader(), unused -> new HashMap<>())
+                        .put(partition, new MarkerAttempt(sender, failedSoFar, led.leaderEpoch()));
             }
         }
-        elsewhere.forEach((leader, theirs) -> remote.writeMarkers(
-                leader, end, theirs, (partition, error) -> answer.accept(partition, checked(partition, error))));
+        elsewhere.forEach((leader, theirs) -> remote.writeMarkers(leader, end, theirs, (partition, error) -> {
+            if (error != Errors.NONE) {
+                failures.incrementAndGet();
+            }
+            answer.accept(partition, checked(partition, error));
+        }));
     }
 
     /**
@@ -90,10 +106,33 @@ public final class TransactionMarkers {
 
     /** Ends a transaction in one partition of this node; answers once the marker is committed. */
     public void write(TopicPartition partition, TransactionEnd end, Reply<Errors> reply) {
+        write(partition, end, ANY_LEADER_EPOCH, reply);
+    }
+
+    /** The same for another node. It refuses a request that a later try may have overtaken, here or at another leader (safety rule G6). */
+    public void write(TopicPartition partition, TransactionEnd end, MarkerAttempt attempt, Reply<Errors> reply) {
+        // The lock keeps the order of the tries until they are in the partition's mailbox.
+        synchronized (failuresBySender) {
+            long most = failuresBySender.merge(attempt.sender(), attempt.failures(), Math::max);
+            if (failuresBySender.size() > MAX_SENDERS) {
+                failuresBySender.remove(failuresBySender.keySet().iterator().next());
+            }
+            if (attempt.failures() == most) {
+                write(partition, end, attempt.leaderEpoch(), reply);
+                return;
+            }
+        }
+        reply.complete(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    private void write(TopicPartition partition, TransactionEnd end, int leaderEpoch, Reply<Errors> reply) {
         PartitionHandle handle = partitions.find(partition);
+        PartitionView view = handle == null ? null : handle.leadingView();
         if (find(partition).isEmpty()) {
             reply.complete(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-        } else if (handle == null || handle.leadingView() == null) {
+        } else if (handle == null
+                || view == null
+                || (leaderEpoch != ANY_LEADER_EPOCH && leaderEpoch != view.leaderEpoch())) {
             reply.complete(Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {
             groups.endTransaction(partition.partition(), end, reply);
@@ -102,7 +141,7 @@ public final class TransactionMarkers {
             handle.tell(Partition.Append.ofMarker(
                     MarkerBatch.of(end, clock.millis()),
                     end.nextEpoch(),
-                    ANY_LEADER_EPOCH,
+                    leaderEpoch,
                     answer -> once.complete(
                             answer instanceof AppendReply.Refused refused
                                     ? checked(partition, refused.error())

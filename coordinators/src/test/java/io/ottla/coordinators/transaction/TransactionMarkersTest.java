@@ -12,6 +12,7 @@ import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,33 +28,51 @@ class TransactionMarkersTest {
     private static final TopicPartition MOVED = new TopicPartition("orders", 0);
     private static final TopicPartition DELETED = new TopicPartition("gone", 0);
 
+    private final List<MarkerAttempt> attempts = new ArrayList<>();
+    private final TransactionMarkers markers = markers();
+
+    @Test
+    void aMarkerThatIsSentAgainOutdatesItsFirstCopy() {
+        end();
+        end();
+
+        assertThat(attempts.get(1).sender()).isEqualTo(attempts.get(0).sender());
+        assertThat(attempts.get(1).failures()).isGreaterThan(attempts.get(0).failures());
+    }
+
     @Test
     void aPartitionThatStillExistsNeedsItsMarker() {
+        assertThat(end())
+                .isEqualTo(Map.of(MOVED, Errors.NOT_LEADER_OR_FOLLOWER, DELETED, Errors.UNKNOWN_TOPIC_OR_PARTITION));
+    }
+
+    private TransactionMarkers markers() {
         MetadataCache metadata = new MetadataCache();
         metadata.publish(MetadataReplay.replay(
                 MetadataImage.EMPTY,
                 List.of(new MetadataEvent.TopicCreated("orders", new Uuid(1, 1), 1, List.of(List.of(2))))));
-        TransactionMarkers markers = new TransactionMarkers(
+        return new TransactionMarkers(
                 1, metadata, new PartitionRegistry(), null, new WithoutReplica(), Clock.systemUTC());
-        Map<TopicPartition, Errors> answers = new HashMap<>();
+    }
 
+    private Map<TopicPartition, Errors> end() {
+        Map<TopicPartition, Errors> answers = new HashMap<>();
         markers.writeEverywhere(
                 Set.of(MOVED, DELETED),
                 new TransactionEnd(new TransactionalProducer(7, (short) 1), 0, true, true),
                 answers::put);
-
-        assertThat(answers)
-                .isEqualTo(Map.of(MOVED, Errors.NOT_LEADER_OR_FOLLOWER, DELETED, Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        return answers;
     }
 
-    private static final class WithoutReplica implements RemoteTransactions {
+    private final class WithoutReplica implements RemoteTransactions {
         @Override
         public void writeMarkers(
                 int node,
                 TransactionEnd end,
-                Set<TopicPartition> partitions,
+                Map<TopicPartition, MarkerAttempt> partitions,
                 BiConsumer<TopicPartition, Errors> answer) {
-            partitions.forEach(partition -> answer.accept(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION));
+            attempts.add(partitions.get(MOVED));
+            partitions.keySet().forEach(partition -> answer.accept(partition, Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
 
         @Override

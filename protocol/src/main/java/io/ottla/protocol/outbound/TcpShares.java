@@ -135,7 +135,7 @@ final class TcpShares implements RemoteShares {
         var partition = new ReadShareGroupStateRequestData.PartitionData()
                 .setPartition(read.id().partition())
                 .setLeaderEpoch(read.leaderEpoch());
-        ShareTags.put(
+        OwnField.put(
                 partition,
                 ByteBuffer.allocate(Long.BYTES).putLong(read.writer()).array());
         var topic = new ReadShareGroupStateRequestData.ReadStateData()
@@ -210,7 +210,7 @@ final class TcpShares implements RemoteShares {
 
     @Override
     public CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added) {
-        return nodes.ask(node, FIGURES_LANE, ACKNOWLEDGE, ShareTags.put(naming(id), ShareTags.FIGURES, (byte)
+        return nodes.ask(node, FIGURES_LANE, ACKNOWLEDGE, OwnField.put(naming(id), ShareTags.FIGURES, (byte)
                         (added ? 1 : 0)))
                 .handle((response, failure) -> failure == null ? ShareTags.figures(response) : Optional.empty());
     }

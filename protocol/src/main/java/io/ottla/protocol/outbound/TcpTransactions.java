@@ -2,6 +2,7 @@ package io.ottla.protocol.outbound;
 
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.transaction.MarkerAttempt;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.state.PartitionsAnswer;
 import io.ottla.protocol.outbound.connection.WireCodec;
@@ -45,16 +46,25 @@ final class TcpTransactions implements RemoteTransactions {
 
     @Override
     public void writeMarkers(
-            int node, TransactionEnd end, Set<TopicPartition> partitions, BiConsumer<TopicPartition, Errors> answer) {
+            int node,
+            TransactionEnd end,
+            Map<TopicPartition, MarkerAttempt> attempts,
+            BiConsumer<TopicPartition, Errors> answer) {
         WritableTxnMarker marker = new WritableTxnMarker()
                 .setProducerId(end.producer().id())
                 .setProducerEpoch(end.producer().epoch())
                 .setTransactionResult(end.committed())
                 .setTransactionVersion((byte) (end.nextEpoch() ? 2 : 0))
                 .setCoordinatorEpoch(end.coordinatorEpoch());
-        byTopic(partitions)
-                .forEach((topic, indexes) -> marker.topics()
-                        .add(new WritableTxnMarkerTopic().setName(topic).setPartitionIndexes(indexes)));
+        Set<TopicPartition> partitions = attempts.keySet();
+        byTopic(partitions).forEach((topic, indexes) -> {
+            List<MarkerAttempt> theirs = indexes.stream()
+                    .map(index -> attempts.get(new TopicPartition(topic, index)))
+                    .toList();
+            marker.topics()
+                    .add(MarkerTags.put(
+                            new WritableTxnMarkerTopic().setName(topic).setPartitionIndexes(indexes), theirs));
+        });
         nodes.ask(node, MARKER_LANE, WRITE_MARKERS, new WriteTxnMarkersRequestData().setMarkers(List.of(marker)))
                 .whenComplete((response, failure) -> {
                     Map<TopicPartition, Errors> errors = markerErrors(response);

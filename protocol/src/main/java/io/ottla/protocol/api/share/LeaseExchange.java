@@ -8,7 +8,7 @@ import io.ottla.coordinators.delivery.state.LeaseCall;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.Countdown;
-import io.ottla.protocol.outbound.ShareTags;
+import io.ottla.protocol.outbound.OwnField;
 import io.ottla.protocol.partition.Lookup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ record LeaseExchange(ClusterView cluster, String principal, ShareAcknowledgeRequ
                     leased -> {
                         answer.setErrorCode(leased.error().code());
                         if (leased.error() == Errors.NONE) {
-                            ShareTags.put(answer, bytes(leased.answers()));
+                            OwnField.put(answer, bytes(leased.answers()));
                         }
                         countdown.came();
                     });
@@ -109,7 +109,7 @@ record LeaseExchange(ClusterView cluster, String principal, ShareAcknowledgeRequ
                 batch.acknowledgeTypes().size() == 1 && batch.firstOffset() == batch.lastOffset()
                         ? LeaseCall.Kind.of(batch.acknowledgeTypes().get(0))
                         : Optional.empty();
-        return kind.flatMap(known -> ShareTags.of(batch, CALL_BYTES)
+        return kind.flatMap(known -> OwnField.of(batch, CALL_BYTES)
                         .map(in -> new LeaseCall(
                                 known,
                                 batch.firstOffset(),

@@ -15,6 +15,7 @@ import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.Countdown;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.outbound.OwnField;
 import io.ottla.protocol.outbound.ShareTags;
 import io.ottla.protocol.partition.LeaderHints;
 import java.nio.ByteBuffer;
@@ -55,7 +56,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
         }
         Optional<GroupError> refusal = ShareAccess.refusal(cluster, request.groupId(), request.memberId());
         if (refusal.isEmpty()
-                && ShareTags.of(request, 1)
+                && OwnField.of(request, 1)
                         .filter(field -> field.get() == ShareTags.LEASES)
                         .isPresent()) {
             new LeaseExchange(cluster, context.caller().principal().toString(), request).start(reply);
@@ -89,7 +90,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                         .map(one -> new SharePartitionId(request.groupId(), topic.topicId(), one.partitionIndex())))
                 .toList();
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData();
-        Optional<ByteBuffer> question = ShareTags.of(request, 2).filter(field -> field.get() == ShareTags.FIGURES);
+        Optional<ByteBuffer> question = OwnField.of(request, 2).filter(field -> field.get() == ShareTags.FIGURES);
         if (question.isPresent() && named.size() == 1) {
             broker.shares()
                     .figuresHere(named.get(0), question.get().get() != 0)

@@ -17,7 +17,7 @@ import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.WrongLeader;
 import io.ottla.protocol.fetch.SliceRecords;
 import io.ottla.protocol.metrics.TrafficMetrics;
-import io.ottla.protocol.outbound.ShareTags;
+import io.ottla.protocol.outbound.OwnField;
 import io.ottla.protocol.partition.LeaderHints;
 import io.ottla.storage.LogSlice;
 import java.nio.ByteBuffer;
@@ -86,7 +86,7 @@ final class ShareFetchExchange {
         this.session = session;
         this.request = request;
         this.reply = reply;
-        this.wishes = ShareTags.of(request, 1).map(ByteBuffer::get);
+        this.wishes = OwnField.of(request, 1).map(ByteBuffer::get);
         this.forLeases =
                 (wishes.orElse((byte) 0) & WANTS_LEASES) != 0 && session.rules().atLevel4();
     }
@@ -269,7 +269,7 @@ final class ShareFetchExchange {
         context.quota().chargeFetch(bytes);
         ShareFetchResponseData response = new ShareFetchResponseData().setAcquisitionLockTimeoutMs(session.lockMs());
         response.responses().addAll(topics.values());
-        wishes.ifPresent(any -> ShareTags.put(response, terms()));
+        wishes.ifPresent(any -> OwnField.put(response, terms()));
         hints.forEachBroker(
                 context.caller(),
                 hinted -> response.nodeEndpoints()

@@ -6,6 +6,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.protocol.outbound.OwnField;
 import io.ottla.protocol.outbound.ShareTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class ShareStateMessages {
                         .map(partition -> new StateRequest.Read(
                                 new SharePartitionId(request.groupId(), topic.topicId(), partition.partition()),
                                 partition.leaderEpoch(),
-                                ShareTags.of(partition, Long.BYTES)
+                                OwnField.of(partition, Long.BYTES)
                                         .map(ByteBuffer::getLong)
                                         .orElse(0L))));
     }

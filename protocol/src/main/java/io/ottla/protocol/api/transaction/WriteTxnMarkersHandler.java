@@ -5,10 +5,14 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.reply.Reply;
+import io.ottla.coordinators.transaction.MarkerAttempt;
+import io.ottla.coordinators.transaction.TransactionMarkers;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.RequestContext;
+import io.ottla.protocol.outbound.MarkerTags;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
@@ -59,14 +63,20 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequestD
                 marker.coordinatorEpoch(),
                 marker.transactionResult(),
                 marker.transactionVersion() >= NEXT_EPOCH_SINCE);
+        TransactionMarkers markers = broker.transactions().markers();
         for (int index : topic.partitionIndexes()) {
+            Optional<MarkerAttempt> attempt =
+                    MarkerTags.of(topic, answer.partitions().size());
             WritableTxnMarkerPartitionResult result = new WritableTxnMarkerPartitionResult().setPartitionIndex(index);
             answer.partitions().add(result);
             Reply<Errors> written = pending.add(result);
-            if (allowed) {
-                broker.transactions().markers().write(new TopicPartition(topic.name(), index), end, written);
-            } else {
+            TopicPartition partition = new TopicPartition(topic.name(), index);
+            if (!allowed) {
                 written.complete(Errors.CLUSTER_AUTHORIZATION_FAILED);
+            } else if (attempt.isPresent()) {
+                markers.write(partition, end, attempt.get(), written);
+            } else {
+                markers.write(partition, end, written);
             }
         }
         return answer;

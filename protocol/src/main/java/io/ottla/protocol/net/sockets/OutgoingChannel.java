@@ -118,6 +118,8 @@ final class OutgoingChannel {
             Runnable close = open::close;
             ScheduledFuture<?> unused = open.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
         } else {
+            // Otherwise the kernel goes on sending requests that have been given up.
+            open.config().setSoLinger(0);
             ChannelFuture unused = open.close();
         }
     }

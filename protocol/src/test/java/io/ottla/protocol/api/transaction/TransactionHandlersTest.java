@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.coordinators.transaction.MarkerAttempt;
 import io.ottla.protocol.api.GroupNode;
 import io.ottla.protocol.api.Handlers;
+import io.ottla.protocol.outbound.MarkerTags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AddPartitionsToTxnResponseData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -194,6 +197,37 @@ class TransactionHandlersTest {
         assertThat(response.markers().get(0).topics().get(0).partitions())
                 .extracting(partition -> Errors.forCode(partition.errorCode()))
                 .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION);
+    }
+
+    @Test
+    void aMarkerThatWasGivenUpDoesNotEndTheNextTransaction() {
+        InitProducerIdResponseData producer = client.init(3);
+        int epoch = node.broker()
+                .partitions()
+                .find(new TopicPartition("orders", 0))
+                .leadingView()
+                .leaderEpoch();
+        assertThat(abort(producer, new MarkerAttempt(9, 1, epoch))).isEqualTo(Errors.NONE);
+        client.addPartitions(3, producer);
+        assertThat(client.produce(9, producer, 0)).isEqualTo(Errors.NONE);
+
+        assertThat(abort(producer, new MarkerAttempt(9, 0, epoch))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(abort(producer, new MarkerAttempt(9, 1, epoch + 1))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        assertThat(abort(producer, new MarkerAttempt(8, 0, epoch))).isEqualTo(Errors.NONE);
+    }
+
+    private Errors abort(InitProducerIdResponseData producer, MarkerAttempt attempt) {
+        var topic = new WritableTxnMarkerTopic().setName("orders").setPartitionIndexes(List.of(7, 0));
+        var marker = new WritableTxnMarker()
+                .setProducerId(producer.producerId())
+                .setProducerEpoch(producer.producerEpoch())
+                .setTopics(List.of(MarkerTags.put(topic, List.of(new MarkerAttempt(1, 0, 0), attempt))));
+        WriteTxnMarkersResponseData response = node.ask(
+                new WriteTxnMarkersHandler(node.broker()),
+                2,
+                new WriteTxnMarkersRequestData().setMarkers(List.of(marker)));
+        return Errors.forCode(
+                response.markers().get(0).topics().get(0).partitions().get(1).errorCode());
     }
 
     @Test

@@ -1,0 +1,27 @@
+package io.ottla.protocol.outbound;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.apache.kafka.common.protocol.Message;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+
+/** The tagged field 10000, in which Ottla adds to Kafka's messages. Kafka and older nodes skip it. {@code docs/formats.md} has its contents. */
+public final class OwnField {
+    private static final int TAG = 10_000;
+
+    private OwnField() {}
+
+    /** Gives a message or a part of it the field, and returns it. */
+    public static <M extends Message> M put(M part, byte... bytes) {
+        part.unknownTaggedFields().add(new RawTaggedField(TAG, bytes));
+        return part;
+    }
+
+    /** The field, if it has at least so many bytes. */
+    public static Optional<ByteBuffer> of(Message part, int leastBytes) {
+        return part.unknownTaggedFields().stream()
+                .filter(field -> field.tag() == TAG && field.size() >= leastBytes)
+                .findFirst()
+                .map(field -> ByteBuffer.wrap(field.data()));
+    }
+}
