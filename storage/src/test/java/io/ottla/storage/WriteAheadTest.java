@@ -7,6 +7,7 @@ import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.StoppedLog;
 import io.ottla.storage.disk.DiskErrors;
@@ -177,6 +178,23 @@ class WriteAheadTest {
         disk.processGone();
         assertThat(new DurableLogs(disk, 1, DURABLE, SMALL_FILE).values(0)).containsExactly("0=first", "1=kept");
         assertThat(afterPowerFailure(1).values(0)).startsWith("0=first", "1=kept");
+    }
+
+    @Test
+    void undoesNoCompactionThatOvertakesTheFlushOfItsSegment() {
+        LogConfig compacted =
+                CompactionRig.COMPACTED.toBuilder().flushMessages(1).build();
+        DurableLogs durable = new DurableLogs(disk, 1, compacted, SMALL_FILE);
+        List.of("same", "same", "same").forEach(durable::write);
+        PartitionLog log = durable.logs.get(0);
+        CompactionRig.seal(log);
+        CompactionRig.compact(log, NOW);
+        List<String> left = durable.values(0);
+
+        disk.processGone();
+
+        assertThat(left).startsWith("2=same");
+        assertThat(new DurableLogs(disk, 1, compacted, SMALL_FILE).values(0)).isEqualTo(left);
     }
 
     @Test
