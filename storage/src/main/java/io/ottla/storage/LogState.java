@@ -94,6 +94,7 @@ final class LogState {
             log.epochsNotWritten();
         }
         log.tryWriteEpochs();
+        log.endCompactedTransactions();
         context.checkpoints().lowerCleaned(log.partition, log.endOffset);
         context.checkpoints().lowerRecoveryPoint(log.partition, log.flush.flushedOffset());
         // Many logs are opened at once and most of them wait: each opens its files again when it is used.
@@ -104,6 +105,14 @@ final class LogState {
 
     LogView view() {
         return view;
+    }
+
+    /** Follows a rebuild of the producers, and shows readers the result. */
+    void endCompactedTransactions() throws IOException {
+        publish();
+        ProducerReplay.endCompactedTransactions(
+                producers, view, context.checkpoints().cleanedTo(partition));
+        publish();
     }
 
     /** Counts the producers for the node, which may make the log forget some. */

@@ -237,7 +237,7 @@ final class LogTruncation {
         if (!log.flush.cut().isMarked()) {
             log.flush.forceCut(log.segments);
         }
-        log.publish();
+        log.endCompactedTransactions();
     }
 
     private void deleteNewestFirst(List<Segment> segments) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -63,6 +64,39 @@ final class ProducerReplay {
     Optional<ProducerStates> restore(long offset) throws IOException {
         ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
         return restoreNewest(producers, offset, offset) == offset ? Optional.of(producers) : Optional.empty();
+    }
+
+    /**
+     * An older snapshot may have a transaction open whose marker compaction has removed since. A marker goes only after all records of its
+     * transaction, and compaction passes no open one.
+     */
+    static void endCompactedTransactions(ProducerStates producers, LogView view, long cleanedTo) throws IOException {
+        for (Map.Entry<Long, Long> open : producers.openTransactions().entrySet()) {
+            long start = open.getValue();
+            boolean isCompacted = start < cleanedTo && start >= view.segment(0).baseOffset();
+            if (isCompacted && view.holes().isEmpty() && !hasBatch(view, open.getKey(), start)) {
+                producers.forgetTransaction(open.getKey());
+            }
+        }
+    }
+
+    private static boolean hasBatch(LogView view, long producerId, long from) throws IOException {
+        for (int index = view.floorIndex(from); index < view.segmentCount(); index++) {
+            SegmentView segment = view.segment(index);
+            OpenFile file = segment.acquire();
+            try {
+                BatchCursor cursor = new BatchCursor(file.channel(), 0, segment.size(), BatchCursor.SCAN_WINDOW);
+                while (cursor.next()) {
+                    if (cursor.producerId() == producerId && cursor.lastOffset() >= from) {
+                        return true;
+                    }
+                }
+                segment.requireIntact(cursor);
+            } finally {
+                file.release();
+            }
+        }
+        return false;
     }
 
     boolean hasSnapshot(long offset) throws IOException {

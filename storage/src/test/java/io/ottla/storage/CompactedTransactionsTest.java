@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -89,6 +90,36 @@ class CompactedTransactionsTest {
         log.view().segmentBytes().keySet().forEach(log.repair(mend -> log.mend(mend, NOW), bytes -> {})::check);
         compact(log, NOW);
         assertThat(table(records(log.view()))).containsEntry("tea", "committed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOlderSnapshotReopensNoTransactionWhoseMarkerIsCompactedAway(boolean isStillOpen) {
+        log.updateConfig(log.config().toBuilder().segmentBytes(2_000).build());
+        write("committed");
+        long start = log.view().logEndOffset() - 1;
+        while (log.view().segmentCount() < 6) {
+            put(log, "key" + log.view().logEndOffset(), "x".repeat(300));
+        }
+        if (!isStillOpen) {
+            Fixture.appendMarker(log, marker(PRODUCER, 0, ControlRecordType.COMMIT, 0));
+            put(log, "tea", "newer");
+            log.expireProducers(NOW, 0);
+        }
+        IntStream.range(0, 3).forEach(round -> sealAndCompact());
+        disk.processGone();
+        disk.files().stream()
+                .filter(file -> file.toString().endsWith(".snapshot") && disk.content(file).length > 0)
+                .filter(file -> SegmentFiles.offset(file.getFileName().toString(), ".snapshot")
+                                .orElseThrow()
+                        > start + 10)
+                .forEach(file -> disk.setContent(file, new byte[20]));
+
+        PartitionLog opened = Fixture.open(Fixture.directory(disk), log.config());
+        opened.updateHighWatermark(opened.view().logEndOffset());
+
+        assertThat(opened.view().lastStableOffset())
+                .isEqualTo(isStillOpen ? start : opened.view().logEndOffset());
     }
 
     private void transaction(@Nullable String value, ControlRecordType end) {

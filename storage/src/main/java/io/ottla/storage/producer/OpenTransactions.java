@@ -21,6 +21,10 @@ final class OpenTransactions {
         endByStart.put(start, end);
     }
 
+    void forget(long start) {
+        producerByStart.remove(start);
+    }
+
     OptionalLong firstOpenExcept(long producerId) {
         for (Map.Entry<Long, Long> open : producerByStart.entrySet()) {
             if (open.getValue() != producerId) {

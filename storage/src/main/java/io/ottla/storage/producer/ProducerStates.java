@@ -152,6 +152,13 @@ public final class ProducerStates {
         entry.lastTimestampMs = marker.timestampMs();
     }
 
+    /** Ends an open transaction of which compaction has left neither a record nor the marker. */
+    public void forgetTransaction(long producerId) {
+        ProducerEntry entry = entry(producerId);
+        transactions.forget(entry.transactionStart);
+        entry.transactionStart = ProducerEntry.NO_TRANSACTION;
+    }
+
     /** First offset of a transaction whose end is not yet below the high watermark; nothing from there on is stable. */
     public OptionalLong firstUnstableOffset(long highWatermark) {
         return transactions.firstUnstable(highWatermark);
