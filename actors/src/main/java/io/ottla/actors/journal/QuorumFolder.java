@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,10 +95,22 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
         try (DirectoryStream<Path> files =
                 Files.newDirectoryStream(folder, "{" + LOG + "," + VoterStore.SNAPSHOT + "*}")) {
             for (Path file : files) {
-                Frame.requireKnownVersions(ByteBuffer.wrap(Files.readAllBytes(file)));
+                Frame.requireKnownVersions(contentOf(file));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the metadata journal in " + folder + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A disk may fail for a moment, so the journal is not set aside for that. */
+    private static ByteBuffer contentOf(Path file) throws IOException {
+        try {
+            return ByteBuffer.wrap(Files.readAllBytes(file));
+        } catch (FileSystemException notOpened) {
+            throw notOpened;
+        } catch (IOException failure) {
+            throw new IOException(
+                    file.getFileName() + " is unreadable (" + failure.getMessage() + "). " + REMEDY, failure);
         }
     }
 
