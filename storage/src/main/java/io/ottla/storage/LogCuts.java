@@ -85,9 +85,18 @@ public final class LogCuts {
         }
     }
 
-    /** When the log was last written to, or its last segment was begun. */
-    public long lastWrittenMs() {
-        return log.segments.active().writtenMs();
+    /**
+     * The time of the log's last write, or of its newest records if that is earlier. A file's time says nothing after a restore that
+     * did not keep it, or in a copy that has not caught up.
+     */
+    public long newestMs() {
+        int last = log.segments.size() - 1;
+        Segment filled = log.segments.get(last > 0 && log.segments.active().size() == 0 ? last - 1 : last);
+        try {
+            return Math.min(log.segments.active().writtenMs(), filled.newestMs());
+        } catch (IOException failure) {
+            throw log.failed("reading the newest timestamp", failure);
+        }
     }
 
     /** Where {@link #cutDamage} cuts; empty for a whole log. */

@@ -23,12 +23,12 @@ abstract class OnlineReplica implements Role {
     @Override
     public final Role receive(Partition.Command command) {
         replica.wanted().note(command);
-        if (command instanceof Partition.Lead lead) {
-            log.decided(lead.partition());
-        } else if (command instanceof Partition.Follow follow) {
-            log.decided(follow.partition());
-        }
         try {
+            if (command instanceof Partition.Lead lead) {
+                log.decided(lead.partition());
+            } else if (command instanceof Partition.Follow follow) {
+                log.decided(follow.partition());
+            }
             return handle(command);
         } catch (RuntimeException | AssertionError | StackOverflowError failure) {
             return Offline.afterFailed(command, replica, failure, () -> {

@@ -180,7 +180,8 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
-        long idleMs = outdated == null ? replica.nowMs() - log.cuts().lastWrittenMs() : Long.MAX_VALUE;
+        boolean isFirst = outdated == null && config().isCompacted();
+        long idleMs = isFirst ? replica.nowMs() - log.cuts().newestMs() : Long.MAX_VALUE;
         outdated = !Boolean.FALSE.equals(outdated)
                 && log.view().sizeInBytes() > 0
                 && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);

@@ -125,6 +125,25 @@ class DamagedFollowerTest {
         assertThat(strays().findAny().isPresent()).isEqualTo(fetchedFrom == 0);
     }
 
+    /** So it is after a restore without the files' times, and after a restart during the first copy. */
+    @Test
+    void newFilesWithOldRecordsAreAnOldLog() {
+        InMemoryDisk copied = new InMemoryDisk();
+        copied.setTime(Fixture.NOW);
+        try (LogDirectory directory = Fixture.directory(copied)) {
+            SimpleRecord old =
+                    new SimpleRecord(Fixture.NOW - COMPACTED.deleteRetentionMs() - 1, new byte[1], new byte[1]);
+            Fixture.append(Fixture.open(directory, COMPACTED), MemoryRecords.withRecords(Compression.NONE, old));
+        }
+        ScriptedReplica replica = new ScriptedReplica(copied, COMPACTED);
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 6, 0));
+        replica.pass(10_000);
+
+        assertThat(replica.fetches).extracting(FetchFrom::offset).startsWith(1L).endsWith(0L);
+    }
+
     @ParameterizedTest(name = "the first leader has {0} records; node {1} goes on at {2}")
     @CsvSource({"9, 3, 5, 0", "9, 3, 1, 2", "9, 2, 5, 6", "1, 3, 5, 6"})
     void aNewCompactedLogIsCopiedAgainIfAnotherLeaderHasCompactedWhatFollows(

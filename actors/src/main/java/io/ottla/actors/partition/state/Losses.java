@@ -48,7 +48,7 @@ public final class Losses {
      * Whether a log that has just been opened may have missed tombstones and markers for good. They wait for a replica that is not in sync,
      * but a volume that returns from a snapshot had been in sync.
      *
-     * @param idleMs how long ago it was last written to
+     * @param idleMs how old its newest records are
      */
     public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
         boolean countedOn = partition.isr().contains(nodeId)
