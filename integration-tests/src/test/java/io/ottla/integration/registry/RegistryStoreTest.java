@@ -2,6 +2,7 @@ package io.ottla.integration.registry;
 
 import static io.ottla.integration.registry.RegistryHttp.avro;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.clients.ClusterClients;
 import io.ottla.registry.SchemaRegistry;
@@ -13,6 +14,7 @@ import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
 import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.registry.store.RegistryUnavailable;
 import io.ottla.schemas.SchemaType;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.testkit.OttlaTest;
@@ -25,12 +27,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
 @OttlaTest
@@ -56,6 +62,36 @@ class RegistryStoreTest {
             }
             assertThat(byId).hasSize(20);
             assertThat(image(one)).isEqualTo(image(other));
+        }
+    }
+
+    @Test
+    void aHangingTransactionMakesItGiveNoIdTwice(OttlaCluster cluster) throws Exception {
+        Map<String, Object> foreign =
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "other");
+        var impatient = RegistrySettings.of(ClusterClients.anonymous(cluster.bootstrapServers()), 1, 3_000);
+        try (SchemaRegistry registry = registry(cluster);
+                SchemaRegistry blocked = new SchemaRegistry(impatient);
+                var hanging = new KafkaProducer<>(foreign, new StringSerializer(), new StringSerializer())) {
+            answer(register(registry, "first", avro("first"))
+                    .toCompletableFuture()
+                    .join());
+            hanging.initTransactions();
+            hanging.beginTransaction();
+            hanging.send(new ProducerRecord<>("_schemas", "key", "value")).get();
+
+            for (String subject : List.of("second", "third")) {
+                assertThatThrownBy(register(blocked, subject, avro(subject)).toCompletableFuture()::join)
+                        .hasCauseInstanceOf(RegistryUnavailable.class);
+            }
+            hanging.abortTransaction();
+
+            assertThat(Stream.of("second", "third")
+                            .map(subject -> answer(register(registry, subject, avro(subject))
+                                            .toCompletableFuture()
+                                            .join())
+                                    .id()))
+                    .containsExactly(2, 3);
         }
     }
 

@@ -170,7 +170,9 @@ public final class TopicState implements AutoCloseable {
             if (!left.isEmpty() && System.nanoTime() - deadline >= 0) {
                 String message = "cannot read " + left.keySet() + " to the end in " + timeout.toMillis() + " ms";
                 throw left.equals(atStart)
-                        ? new TimeoutException(message + ": a partition is offline or a transaction is still open")
+                        ? new TimeoutException(
+                                message
+                                        + ": a partition is offline or a transaction is still open; see 'ottla transaction hanging --all'")
                         : new StillLoading(message);
             }
         }

@@ -241,6 +241,7 @@ public final class SchemaLog implements AutoCloseable {
             writer.dropFence();
         }
         writer.raiseFence();
+        opened().readPastOpenTransactions();
         RegistryImage image = readToEnd();
         endBehindFence = opened().end();
         return image;

@@ -5,10 +5,12 @@ import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.Replay;
 import io.ottla.schemas.InvalidSchema;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -24,12 +26,14 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
 
     private static final int FETCH_WAIT_MS = 5;
 
+    private final RegistrySettings settings;
     private final TopicState state;
     private final TopicPartition partition;
 
     private final Set<Long> recentOffsets = new LinkedHashSet<>();
     private RegistryImage image = RegistryImage.EMPTY;
     private long end;
+    private @Nullable Admin admin;
 
     SchemaLogReader(RegistrySettings settings) {
         this(
@@ -39,6 +43,7 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
     }
 
     SchemaLogReader(RegistrySettings settings, Consumer<byte[], byte[]> consumer) {
+        this.settings = settings;
         this.partition = new TopicPartition(settings.topic(), 0);
         this.state = new TopicState(consumer, List.of(partition), settings.timeout(), this);
     }
@@ -56,6 +61,18 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
     RegistryImage readToEnd() {
         end = state.readToStableEnd().getOrDefault(partition, 0L);
         return image;
+    }
+
+    /**
+     * Waits for the transactions that are open. One that no fence has ended would hide the ids that were given out behind it.
+     *
+     * @throws org.apache.kafka.common.KafkaException if one stays open
+     */
+    void readPastOpenTransactions() {
+        if (admin == null) {
+            admin = settings.clients().admin(SchemaLog.CLIENT_ID, settings.timeout());
+        }
+        state.readToEnd(admin);
     }
 
     /** Where the log ended when it was last read to its end. */
@@ -101,6 +118,9 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
     @Override
     public void close() {
         state.close();
+        if (admin != null) {
+            admin.close(Duration.ZERO);
+        }
     }
 
     private static @Nullable String text(byte @Nullable [] bytes) {
