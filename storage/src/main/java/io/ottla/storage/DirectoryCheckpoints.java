@@ -56,6 +56,26 @@ public final class DirectoryCheckpoints {
         writeFiles();
     }
 
+    /** Makes a new start of the log durable, unless the log has left the directory or was cut below it meanwhile. */
+    synchronized void raiseLogStart(LogState log, long offset) throws IOException {
+        LogView view = log.view();
+        if (!view.segment(view.segmentCount() - 1).segment().log().isGone()) {
+            raiseLogStart(log.partition, Math.min(offset, view.localStartOffset()));
+        }
+    }
+
+    /** On return the file tells of no lower start. On a full disk the next {@link #write} does it, because deleting must need no room. */
+    public synchronized void raiseLogStart(TopicPartition partition, long offset) throws IOException {
+        logStarts.merge(partition, offset, Math::max);
+        try {
+            logStartFile.write(logStarts);
+        } catch (IOException failure) {
+            if (!DiskErrors.isOutOfSpace(failure)) {
+                throw failure;
+            }
+        }
+    }
+
     /** A log is about to be cut to these offsets; on return no file tells of higher ones. */
     synchronized void lower(TopicPartition partition, long recoveryPoint, long logStart, long highWatermark)
             throws IOException {

@@ -11,7 +11,6 @@ import static io.ottla.storage.Fixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.ForceFailedException;
@@ -61,18 +60,6 @@ class CleanShutdownTest {
         second.close();
 
         assertThat(Fixture.directory(disk).wasCleanlyShutDown()).isFalse();
-    }
-
-    @Test
-    void aHalfWrittenCopyOfAMovingLogIsNotTakenForWhole() {
-        LogDirectory first = Fixture.directory(disk);
-        PartitionLog original = Fixture.newLog(SMALL);
-        first.futures().create(PARTITION, Fixture.TOPIC_ID, SMALL, original.view(), NOW);
-        disk.processGone();
-
-        Fixture.directory(disk).close();
-
-        assertThat(Fixture.directory(disk).futures().found()).singleElement().returns(false, FoundFuture::whole);
     }
 
     @Test

@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
-import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FoundLog;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
@@ -105,24 +104,6 @@ class LogLifecycleTest extends LogFixture {
         });
 
         assertThat(copy.read(log.view(), 1_000)).isEmpty();
-    }
-
-    @ParameterizedTest(name = "the whole disk: {0}")
-    @ValueSource(booleans = {true, false})
-    void aCopyIsNotBuiltUponAfterAFailure(boolean wholeDisk) {
-        FutureLog copy = copy();
-        if (wholeDisk) {
-            other.futures().diskFailed();
-        } else {
-            copy.log().abandon();
-        }
-        other.close();
-
-        assertThat(LogDirectory.open(disk, OTHER, LogDirectoryOptions.DEFAULT)
-                        .futures()
-                        .found())
-                .extracting(FoundFuture::whole)
-                .containsExactly(false);
     }
 
     private FutureLog copy() {

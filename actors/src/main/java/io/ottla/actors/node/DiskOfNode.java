@@ -106,7 +106,6 @@ final class DiskOfNode implements AutoCloseable {
     boolean fail() {
         boolean isNew = !failed;
         failed = true;
-        directory.futures().diskFailed();
         return isNew;
     }
 

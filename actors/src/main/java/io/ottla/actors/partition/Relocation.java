@@ -46,7 +46,7 @@ final class Relocation {
                 wanted.target(),
                 wanted.pace(),
                 source -> wanted.found()
-                        .map(left -> futures.resume(left, id.topicPartition(), config, source, replica.nowMs()))
+                        .map(left -> futures.restart(left, id.topicPartition(), config, source, replica.nowMs()))
                         .orElseGet(() ->
                                 futures.create(id.topicPartition(), id.topicId(), config, source, replica.nowMs())));
         move = begun;

@@ -51,7 +51,7 @@ final class ReplicaMove {
     /**
      * A move.
      *
-     * @param begin makes the copy, or goes on with one that was found; run on a thread of the pace
+     * @param begin makes the copy; run on a thread of the pace
      */
     ReplicaMove(Replica replica, ReplicaLocation target, MovePace pace, Function<LogView, FutureLog> begin) {
         this.replica = replica;

@@ -62,7 +62,7 @@ final class FolderScan {
         if (PartitionFolder.parseFuture(name).isPresent()) {
             directory
                     .futures()
-                    .foundFolder(folder, PartitionFolder.parseFuture(name).getAsInt(), cleanBefore);
+                    .foundFolder(folder, PartitionFolder.parseFuture(name).getAsInt());
             return;
         }
         Optional<TopicPartition> partition = PartitionFolder.parse(name);

@@ -9,6 +9,5 @@ import org.apache.kafka.common.Uuid;
  * @param topicId the topic it belongs to
  * @param partition the partition's number
  * @param path its folder
- * @param whole whether what is in it may be built upon: the shutdown was clean
  */
-public record FoundFuture(Uuid topicId, int partition, Path path, boolean whole) {}
+public record FoundFuture(Uuid topicId, int partition, Path path) {}

@@ -44,7 +44,6 @@ public final class FutureLogs {
     private final LogDirectory directory;
     private final LogContext context;
     private final List<FoundFuture> found = new CopyOnWriteArrayList<>();
-    private volatile boolean trusted = true;
     private final Set<FutureLog> open = ConcurrentHashMap.newKeySet();
 
     FutureLogs(LogDirectory directory, LogContext context) {
@@ -52,7 +51,7 @@ public final class FutureLogs {
         this.context = context;
     }
 
-    /** The copies found when the directory was opened, until they are resumed or discarded. */
+    /** The copies found when the directory was opened, until they are begun anew or discarded. */
     public List<FoundFuture> found() {
         return List.copyOf(found);
     }
@@ -66,21 +65,18 @@ public final class FutureLogs {
         } catch (IOException failure) {
             throw new StorageException(folder + ": the folder of a copy cannot be created", failure);
         }
-        return open(partition, topicId, folder, source.localStartOffset(), false, config, nowMs);
+        long start = source.localStartOffset();
+        LogOpening opening = new LogOpening(partition, topicId, folder, 0, start, start, false, false);
+        FutureLog future = new FutureLog(PartitionLog.open(context, opening, config, nowMs));
+        open.add(future);
+        return future;
     }
 
-    /** Goes on with a copy that was found; one that is not whole is begun anew. */
-    public FutureLog resume(
+    /** Begins a copy anew that was found. Its original may have been cut or compacted since, while this directory was absent. */
+    public FutureLog restart(
             FoundFuture future, TopicPartition partition, LogConfig config, LogView source, long nowMs) {
-        if (!future.whole()) {
-            discard(future).run();
-            return create(partition, future.topicId(), config, source, nowMs);
-        }
-        found.remove(future);
-        FutureLog log =
-                open(partition, future.topicId(), future.path(), source.localStartOffset(), true, config, nowMs);
-        log.cutTo(source.logEndOffset());
-        return log;
+        discard(future).run();
+        return create(partition, future.topicId(), config, source, nowMs);
     }
 
     /** Gives up a copy: nothing goes on with it, also after a crash; its files go when the deletion is run. */
@@ -122,6 +118,7 @@ public final class FutureLogs {
         try {
             mark(future.folder(), number, from);
             context.checkpoints().forgetForGood(log.partition());
+            context.checkpoints().raiseLogStart(log.partition(), log.view().localStartOffset());
             context.disk().rename(future.folder(), folder);
             context.disk().syncDirectory(context.root());
         } catch (IOException failure) {
@@ -180,44 +177,18 @@ public final class FutureLogs {
     }
 
     /** Notes a folder of a copy; one that says of no topic is deleted. */
-    void foundFolder(Path folder, int partition, boolean whole) throws IOException {
+    void foundFolder(Path folder, int partition) throws IOException {
         Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
         if (topicId.isPresent()) {
-            found.add(new FoundFuture(topicId.get(), partition, folder, whole));
+            found.add(new FoundFuture(topicId.get(), partition, folder));
         } else {
             directory.deleteFolder(folder);
         }
     }
 
-    /** The directory's disk failed: the originals of its copies change from now on, and at the next opening no copy goes on. */
-    public void diskFailed() {
-        trusted = false;
-    }
-
-    /** Forces what has been copied; whether all of that can be built upon. */
-    boolean close() {
-        // What was half written when the last process crashed, and that nobody looked at, is no more whole than it was.
-        boolean clean = trusted && found.stream().allMatch(FoundFuture::whole);
-        for (FutureLog future : open) {
-            future.log().close();
-            clean &= future.log().state() == PartitionLog.State.CLOSED;
-        }
-        return clean;
-    }
-
-    private FutureLog open(
-            TopicPartition partition,
-            Uuid topicId,
-            Path folder,
-            long start,
-            boolean clean,
-            LogConfig config,
-            long nowMs) {
-        LogOpening opening =
-                new LogOpening(partition, topicId, folder, clean ? Long.MAX_VALUE : 0, start, start, clean, false);
-        FutureLog future = new FutureLog(PartitionLog.open(context, opening, config, nowMs));
-        open.add(future);
-        return future;
+    /** Closes the files of the copies. They stay, so that the next start knows of their moves. */
+    void close() {
+        open.forEach(future -> future.log().abandon());
     }
 
     private Deletion deletion(Path folder) {

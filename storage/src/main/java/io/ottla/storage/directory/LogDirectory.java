@@ -395,7 +395,7 @@ public final class LogDirectory implements AutoCloseable {
                 log.close();
                 clean &= log.state() == PartitionLog.State.CLOSED;
             }
-            clean &= futures.close();
+            futures.close();
             writeCheckpoints();
             if (clean) {
                 writeAhead.delete();

@@ -59,6 +59,8 @@ class FutureLogTest {
                 .isTrue();
         assertThat(a.found()).isEmpty();
         assertThat(b.found()).containsExactly(new FoundLog(PARTITION, TOPIC_ID, B.resolve("orders-0")));
+        disk.powerGone();
+        assertThat(Fixture.open(open(B), SMALL).view().logStartOffset()).isEqualTo(33);
     }
 
     @Test
@@ -117,30 +119,17 @@ class FutureLogTest {
     }
 
     @Test
-    void goesOnAfterACleanShutdownAndBeginsAnewAfterACrash() {
+    void beginsAnewAfterARestartBecauseItsOriginalMayHaveChanged() {
         PartitionLog log = Fixture.open(a, SMALL);
         append(log, batch("a"));
-        FutureLog future = b.futures().create(PARTITION, TOPIC_ID, SMALL, log.view(), NOW);
-        copyAll(future, log);
-        append(log, batch("b"));
-        a.close();
-        b.close();
+        copyAll(b.futures().create(PARTITION, TOPIC_ID, SMALL, log.view(), NOW), log);
+        a = reopen(a);
+        b = reopen(b);
 
-        a = open(A);
-        b = open(B);
-        PartitionLog again = Fixture.open(a, SMALL);
-        FoundFuture found = b.futures().found().get(0);
-        FutureLog resumed = b.futures().resume(found, PARTITION, SMALL, again.view(), NOW);
-        assertThat(resumed.view().logEndOffset()).isEqualTo(1);
-        copyAll(resumed, again);
-        assertThat(read(resumed.view(), 0)).containsExactly("0=a", "1=b");
-
-        disk.processGone();
-        a = open(A);
-        b = open(B);
-        PartitionLog afterCrash = Fixture.open(a, SMALL);
         FoundFuture left = b.futures().found().get(0);
-        FutureLog anew = b.futures().resume(left, PARTITION, SMALL, afterCrash.view(), NOW);
+        FutureLog anew = b.futures()
+                .restart(left, PARTITION, SMALL, Fixture.open(a, SMALL).view(), NOW);
+
         assertThat(anew.view().logEndOffset()).isZero();
         assertThat(b.futures().found()).isEmpty();
         assertThat(disk.files().stream().filter(file -> file.toString().contains("-future")))
@@ -307,7 +296,7 @@ class FutureLogTest {
         assertThat(future.folder().getFileName().toString()).hasSizeLessThanOrEqualTo(255);
         a.close();
         b.close();
-        assertThat(open(B).futures().found()).containsExactly(new FoundFuture(TOPIC_ID, 12, future.folder(), true));
+        assertThat(open(B).futures().found()).containsExactly(new FoundFuture(TOPIC_ID, 12, future.folder()));
     }
 
     private static boolean move(LogDirectory from, LogDirectory to, PartitionLog log) {
