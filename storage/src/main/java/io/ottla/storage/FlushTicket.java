@@ -32,6 +32,7 @@ public final class FlushTicket {
     private final boolean namesChanged;
     private final boolean folderIsNew;
     private final LogWriteAhead.@Nullable Part part;
+    private @Nullable NewStart newStart;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
 
@@ -58,6 +59,19 @@ public final class FlushTicket {
         this.namesChanged = namesChanged;
         this.folderIsNew = folderIsNew;
         this.part = part;
+    }
+
+    /** A start of the log that its checkpoint lacks. */
+    record NewStart(LogState log, long offset) {}
+
+    /** Also has it write this start. Comes before it is handed out. */
+    void include(NewStart start) {
+        newStart = start;
+    }
+
+    @Nullable
+    NewStart newStart() {
+        return newStart;
     }
 
     /** First offset that this flush does not cover. */
@@ -98,6 +112,7 @@ public final class FlushTicket {
         }
         try {
             forceAll();
+            writeStart();
             outcome.complete(null);
         } catch (RuntimeException | Error failure) {
             outcome.completeExceptionally(failure);
@@ -156,6 +171,16 @@ public final class FlushTicket {
                     directory + ": forcing the log to disk up to offset " + endOffset + " failed", failure);
         } finally {
             logs.forEach(OpenFile::release);
+        }
+    }
+
+    private void writeStart() {
+        try {
+            if (newStart != null) {
+                newStart.log().context.checkpoints().raiseLogStart(newStart.log(), newStart.offset());
+            }
+        } catch (IOException failure) {
+            throw new StorageException(directory + ": writing the log's start failed", failure);
         }
     }
 

@@ -28,6 +28,10 @@ final class LogFlush {
     private boolean namesUnforced;
     private boolean epochsUnforced;
     private boolean written;
+
+    /** The start that a power failure would bring back, while a durable log has a later one; otherwise the largest long. */
+    private long forcedStart = Long.MAX_VALUE;
+
     private long lastFlushMs;
     private final List<FlushTicket> handedOut = new ArrayList<>();
     private final WriteBehind writeBehind = new WriteBehind();
@@ -73,6 +77,20 @@ final class LogFlush {
     void namesChanged() {
         namesUnforced = true;
         written = true;
+    }
+
+    /** Records of a durable log have been deleted from this offset on, without their files. */
+    void startMovesFrom(long offset) {
+        forcedStart = Math.min(forcedStart, offset);
+    }
+
+    /** No power failure brings back records below the lower of this and the log's start. */
+    long forcedStart() {
+        return forcedStart;
+    }
+
+    boolean isStartUnforced() {
+        return forcedStart != Long.MAX_VALUE;
     }
 
     void epochsChanged() {
@@ -135,6 +153,7 @@ final class LogFlush {
     boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {
         long unflushed = endOffset - flushedOffset;
         return cut.isPending()
+                || isStartUnforced()
                 || (unflushed > 0
                         && (unflushed >= config.flushMessages()
                                 || nowMs - lastFlushMs >= config.flushMs()
@@ -155,7 +174,8 @@ final class LogFlush {
     /** As {@link #prepare}, through the write-ahead log if a few records are all that needs a flush. */
     FlushTicket prepareAwaited(SegmentList segments, long endOffset, long truncations, long nowMs) throws IOException {
         namesUnforced |= writeAhead.stamp(segments.active());
-        boolean onlyRecords = !isFolderUnforced() && handedOut.stream().allMatch(FlushTicket::isOver);
+        boolean onlyRecords =
+                !isFolderUnforced() && !isStartUnforced() && handedOut.stream().allMatch(FlushTicket::isOver);
         return prepareAll(segments, endOffset, truncations, nowMs, writeAhead.prepare(segments.active(), onlyRecords));
     }
 
@@ -191,6 +211,10 @@ final class LogFlush {
         flushedOffset = Math.max(flushedOffset, ticket.endOffset());
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
         writeAhead.flushed(ticket);
+        FlushTicket.NewStart start = ticket.newStart();
+        if (start != null) {
+            forcedStart = start.offset() < start.log().startOffset ? start.offset() : Long.MAX_VALUE;
+        }
         cut.forced();
     }
 

@@ -221,6 +221,9 @@ public final class PartitionLog implements AutoCloseable {
         if (offset <= log.startOffset || offset > log.highWatermark) {
             return false;
         }
+        if (log.config.isDurable()) {
+            log.flush.startMovesFrom(log.startOffset);
+        }
         log.advanceStart(offset);
         log.publish();
         return true;
@@ -332,6 +335,11 @@ public final class PartitionLog implements AutoCloseable {
         return log.flush.flushedOffset();
     }
 
+    /** The log's start, unless the log is durable and a power failure would bring an earlier one back. A flush is due then. */
+    public long safeStart() {
+        return Math.min(log.flush.forcedStart(), log.logStart());
+    }
+
     /** Where recovery would have to begin: at {@link #flushedOffset}, or a little below; from any thread. */
     public long recoveryPoint() {
         return log.flush.recoveryPoint();
@@ -350,7 +358,14 @@ public final class PartitionLog implements AutoCloseable {
     /** What has to be forced so that all records up to now survive a power failure. */
     public FlushTicket prepareFlush(long nowMs) {
         requireOpen();
-        return log.flush.prepare(log.segments, log.endOffset, log.truncations.count(), nowMs);
+        return withStart(log.flush.prepare(log.segments, log.endOffset, log.truncations.count(), nowMs));
+    }
+
+    private FlushTicket withStart(FlushTicket ticket) {
+        if (log.flush.isStartUnforced()) {
+            ticket.include(new FlushTicket.NewStart(log, log.startOffset));
+        }
+        return ticket;
     }
 
     /** What {@link #isFlushDue} asks for: after a roll only the sealed segments, otherwise all records. */
@@ -361,7 +376,7 @@ public final class PartitionLog implements AutoCloseable {
         }
         try {
             return log.config.isDurable()
-                    ? log.flush.prepareAwaited(log.segments, log.endOffset, log.truncations.count(), nowMs)
+                    ? withStart(log.flush.prepareAwaited(log.segments, log.endOffset, log.truncations.count(), nowMs))
                     : prepareFlush(nowMs);
         } catch (IOException failure) {
             throw log.failed("preparing a flush", failure);

@@ -33,9 +33,11 @@ final class Flushes {
         return areAwaited() ? log.flushedOffset() : log.view().logEndOffset();
     }
 
-    /** Whether everything in the log is as safe here as the topic asks for, and no power failure can undo a cut. */
+    /** Whether everything in the log is as safe here as the topic asks for, its start too, and no power failure can undo a cut. */
     boolean isSafe() {
-        return safeEnd() >= log.view().logEndOffset() && !awaitsCut();
+        return safeEnd() >= log.view().logEndOffset()
+                && log.safeStart() >= log.view().logStartOffset()
+                && !awaitsCut();
     }
 
     /** Whether a truncation is not forced yet. */

@@ -314,7 +314,10 @@ final class Following extends OnlineReplica {
         }
         publish();
         // A deletion of records waits until the leader has heard of the new log start.
-        return owesFetch || log.view().logStartOffset() != startBefore ? guarded(this::fetchOnceSafe) : this;
+        return guarded(
+                owesFetch || log.view().logStartOffset() != startBefore
+                        ? this::fetchOnceSafe
+                        : log.flushes()::startIfDue);
     }
 
     private Role onMaintain(Partition.Maintain maintain) {

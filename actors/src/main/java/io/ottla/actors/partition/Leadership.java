@@ -93,6 +93,7 @@ final class Leadership {
     /** The log has new settings, or a new pointer into tiered storage. */
     void configured() {
         state.configured(log.rules(), replica.uptimeMs());
+        log.flushes().startIfDue();
         inSyncChanged();
         deletions.complete(lowWatermark());
     }
@@ -150,6 +151,9 @@ final class Leadership {
         boolean moved = state.appended(log.view().logEndOffset(), log.flushes().safeEnd(), replica.uptimeMs());
         if (moved || !pending.isEmpty()) {
             progressed();
+        }
+        if (!deletions.isEmpty()) {
+            deletions.complete(lowWatermark());
         }
     }
 
@@ -245,6 +249,7 @@ final class Leadership {
             return;
         }
         log.advanceLogStart(before);
+        log.flushes().startIfDue();
         progressed();
         if (lowWatermark() >= before) {
             delete.reply().complete(new Partition.RecordsDeleted(Errors.NONE, lowWatermark()));
@@ -258,7 +263,7 @@ final class Leadership {
     }
 
     private long lowWatermark() {
-        return state.lowWatermark(log.view().logStartOffset());
+        return state.lowWatermark(log.files().safeStart());
     }
 
     /** Publishes where the log stands now, then answers everybody whose offset it has passed. */

@@ -10,6 +10,7 @@ import io.ottla.actors.partition.state.FollowerState;
 import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.actors.partition.state.ServiceTransactions;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.storage.Deletion;
@@ -25,6 +26,7 @@ import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,9 @@ final class ReplicaLog implements MirrorLog {
     private @Nullable Boolean outdated;
 
     private final FirstCopy firstCopy = new FirstCopy();
+
+    /** Whether it is durable whatever its topic's settings say; see {@link ServiceTransactions}. */
+    private boolean hasServiceTransactions;
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
@@ -117,7 +122,24 @@ final class ReplicaLog implements MirrorLog {
         TransactionCheck check = append.check();
         boolean version2 = check != null && check.addsPartition();
         AppendOrigin origin = version2 ? AppendOrigin.TRANSACTION_2_CLIENT : append.origin();
-        return replica.checkSpace(log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now)));
+        return appended(
+                append.records(), log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now)));
+    }
+
+    private AppendResult appended(MemoryRecords records, AppendResult result) {
+        if (!hasServiceTransactions
+                && result instanceof AppendResult.Appended taken
+                && log.partition().topic().equals(Topic.TRANSACTION_STATE_TOPIC_NAME)
+                && ServiceTransactions.areIn(records.slice(0, Math.min(taken.bytes(), records.sizeInBytes())))) {
+            hasServiceTransactions = true;
+            updateConfig();
+        }
+        return replica.checkSpace(result);
+    }
+
+    private void updateConfig() {
+        log.updateConfig(
+                hasServiceTransactions ? config().toBuilder().flushMessages(1).build() : config());
     }
 
     /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
@@ -140,7 +162,7 @@ final class ReplicaLog implements MirrorLog {
     /** Appends what the leader of this epoch sent. */
     @Override
     public AppendResult appendFromLeader(MemoryRecords records, int leaderEpoch) {
-        return replica.checkSpace(log.appendAsFollower(records, leaderEpoch, replica.nowMs()));
+        return appended(records, log.appendAsFollower(records, leaderEpoch, replica.nowMs()));
     }
 
     @Override
@@ -296,7 +318,7 @@ final class ReplicaLog implements MirrorLog {
         boolean advanced = changed.tier().start() > tier().start();
         tiered.pointerMoves(changed.tier());
         settings = changed;
-        log.updateConfig(changed.log());
+        updateConfig();
         tiered.attach();
         if (advanced) {
             maintain(replica.nowMs());

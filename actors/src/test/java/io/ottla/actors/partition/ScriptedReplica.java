@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 
 /** The replica on node 1, in simulated time. The test plays its leader, its followers and the controller. */
 final class ScriptedReplica implements SimulatedHost.Surroundings, LeaderFeed, Brokers {
@@ -27,10 +28,14 @@ final class ScriptedReplica implements SimulatedHost.Surroundings, LeaderFeed, B
 
     /** Opens the log of {@link Fixture#PARTITION}. */
     ScriptedReplica(InMemoryDisk disk, LogConfig config) {
+        this(disk, config, Fixture.PARTITION);
+    }
+
+    ScriptedReplica(InMemoryDisk disk, LogConfig config, TopicPartition name) {
         LogDirectory directory = Fixture.directory(disk);
         host = new SimulatedHost(
                 1,
-                new TopicIdPartition(Fixture.TOPIC_ID, Fixture.PARTITION),
+                new TopicIdPartition(Fixture.TOPIC_ID, name),
                 directory,
                 new PartitionActor.Settings(config, new ReplicationRules(1, 30_000)),
                 CompletableFuture.completedFuture(true),

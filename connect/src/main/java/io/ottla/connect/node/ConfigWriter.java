@@ -35,6 +35,7 @@ final class ConfigWriter {
     ConfigWriter(ClusterClients clients, EntryLog topic, String group) {
         this.clients = clients;
         this.topic = topic;
+        // Brokers keep its state durable, and know it by its start.
         settings.put("transactional.id", "connect-cluster-" + group);
         settings.put("transaction.timeout.ms", TRANSACTION_TIMEOUT_MS);
         settings.put("max.block.ms", EntryLog.TIMEOUT.toMillis());

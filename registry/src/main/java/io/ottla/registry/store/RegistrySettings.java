@@ -30,7 +30,7 @@ public record RegistrySettings(ClusterClients clients, String topic, int replica
         return new RegistrySettings(clients, TOPIC, replicas, Duration.ofMillis(timeoutMs), 10 << 20);
     }
 
-    /** The id with which the writers of the log fence each other. */
+    /** The id with which the writers of the log fence each other. Brokers keep its state durable, and know it by its start. */
     public String transactionalId() {
         return "ottla-registry-" + topic;
     }
