@@ -27,8 +27,13 @@ public final class DurableLoad {
     }
 
     public static void measure(Run run) throws Exception {
-        List<String> workloads =
-                run.workloads(USUAL, WITHOUT_FSYNC, "1000-partitions", "48-" + SLOW_DISK, "1000-" + SLOW_DISK);
+        List<String> workloads = run.workloads(
+                USUAL,
+                "48-" + WITHOUT_FSYNC,
+                "48-" + SLOW_DISK,
+                "1000-partitions",
+                "1000-" + WITHOUT_FSYNC,
+                "1000-" + SLOW_DISK);
         DurableLoad load = new DurableLoad(run);
         if (workloads.contains(USUAL)) {
             try (Cluster peer = run.cluster(run.peerBroker(), 1).start()) {
@@ -54,7 +59,7 @@ public final class DurableLoad {
 
     private void measure(Cluster cluster, String workload) throws Exception {
         NewTopic topic = Clients.topic(workload, workload.startsWith("1000") ? 1_000 : KeyedLoad.PARTITIONS, 1);
-        if (workload.equals(WITHOUT_FSYNC)) {
+        if (workload.endsWith(WITHOUT_FSYNC)) {
             topic.configs().put("flush.messages", String.valueOf(Long.MAX_VALUE));
         }
         cluster.clients().create(topic);
@@ -65,7 +70,7 @@ public final class DurableLoad {
                 new KeyedClient(run, program, cluster.clients().bootstrap(), workload)) {
             KeyedLoad load = new KeyedLoad(run, cluster.broker(), client, workload);
             load.measureAtUsualRate();
-            if (workload.equals(USUAL) || workload.equals(WITHOUT_FSYNC)) {
+            if (workload.equals(USUAL) || workload.equals("48-" + WITHOUT_FSYNC)) {
                 load.findHighestRate();
             }
         }
