@@ -50,6 +50,16 @@ class CrashedReplicasTest {
     }
 
     @Test
+    void aLogWhoseRecordsAreAllDeletedContinuesAShorterOne() {
+        restart(1, 2, 3);
+        report(1, log(9, 0, 9));
+        report(2, log(9));
+        report(3, log(3, 0, 0));
+
+        assertThat(leader()).isIn(1, 2);
+    }
+
+    @Test
     void theLastLeaderBeatsALongerLogOfALaterEpochThatLacksItsRecords() {
         restart(1, 2, 3);
         report(1, log(900, 0, 0, 7, 50));

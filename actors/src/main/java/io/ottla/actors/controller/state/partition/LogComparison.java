@@ -15,15 +15,20 @@ import java.util.Set;
  * @param offline the replicas that have reported that they cannot use their log
  * @param awaited the replicas that an election waits for, because they have not reported or cannot lead yet
  * @param departed the replicas that have left the ISR, the last to leave first
+ * @param uncleanEpoch the leader epoch of the last unclean election; 0 without one
  */
 record LogComparison(
-        Map<Integer, LogHistory> logs, Set<Integer> offline, Set<Integer> awaited, List<Integer> departed) {
+        Map<Integer, LogHistory> logs,
+        Set<Integer> offline,
+        Set<Integer> awaited,
+        List<Integer> departed,
+        int uncleanEpoch) {
     /** Nothing is known, and nobody is awaited. */
-    static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of());
+    static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of(), 0);
 
     /** The same knowledge, for an election that does not wait. */
     LogComparison atOnce() {
-        return new LogComparison(logs, offline, Set.of(), departed);
+        return new LogComparison(logs, offline, Set.of(), departed, uncleanEpoch);
     }
 
     /**
@@ -33,10 +38,16 @@ record LogComparison(
     int mostComplete(int firstChoice, List<Integer> candidates) {
         LogHistory chosen = logs.get(firstChoice);
         return candidates.stream()
-                .filter(id -> chosen != null && logs.containsKey(id) && log(id).continues(chosen))
+                .filter(id -> chosen != null && logs.containsKey(id) && continues(log(id), chosen))
                 .min(likeliestFirst())
                 .map(longer -> mostComplete(longer, candidates))
                 .orElse(firstChoice);
+    }
+
+    /** Only committed records are deleted, so an emptied log continues each shorter one. An unclean election may have given its offsets up. */
+    private boolean continues(LogHistory log, LogHistory other) {
+        boolean isEmptiedBeyond = log.epochs().isEmpty() && log.endOffset() > other.endOffset();
+        return log.continues(other) || (isEmptiedBeyond && (uncleanEpoch == 0 || other.lastEpoch() < uncleanEpoch));
     }
 
     /** The candidate most likely to hold all committed records; empty unless all have reported. */

@@ -162,7 +162,8 @@ public final class ReportedLogs {
             }
         }
         boolean waits = asks && partition.replicas().size() > 1 && areAwaited(brokers);
-        return new LogComparison(logs, offline, waits ? awaited : Set.of(), partition.departed());
+        return new LogComparison(
+                logs, offline, waits ? awaited : Set.of(), partition.departed(), partition.uncleanEpoch());
     }
 
     private static boolean isRegistered(MetadataImage image, int id, UUID incarnation) {
