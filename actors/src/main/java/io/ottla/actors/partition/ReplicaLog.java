@@ -54,7 +54,7 @@ final class ReplicaLog implements MirrorLog {
     /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
     private boolean copyOrdered;
 
-    /** Whether the log may have missed deletions, and has not caught up since. Null before its first role. */
+    /** Whether the log may have missed deletions, and has not caught up since. Null before its first role under a leader. */
     private @Nullable Boolean outdated;
 
     private final FirstCopy firstCopy = new FirstCopy();
@@ -202,11 +202,14 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
-        boolean isFirst = outdated == null && config().isCompacted();
-        long idleMs = isFirst ? replica.nowMs() - log.cuts().newestMs() : Long.MAX_VALUE;
-        outdated = !Boolean.FALSE.equals(outdated)
-                && log.view().sizeInBytes() > 0
-                && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
+        // Without a leader it is open whether this log will count.
+        if (partition.hasLeader()) {
+            boolean isFirst = outdated == null && config().isCompacted();
+            long idleMs = isFirst ? replica.nowMs() - log.cuts().newestMs() : Long.MAX_VALUE;
+            outdated = !Boolean.FALSE.equals(outdated)
+                    && log.view().sizeInBytes() > 0
+                    && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
+        }
         copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
                 && partition.leader() == replica.handle().work().wholeSource();
         counted = !partition.emptied().contains(replica.nodeId());

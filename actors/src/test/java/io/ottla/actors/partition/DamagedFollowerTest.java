@@ -125,6 +125,20 @@ class DamagedFollowerTest {
         assertThat(strays().findAny().isPresent()).isEqualTo(fetchedFrom == 0);
     }
 
+    @Test
+    void anOldLogThatLedLastAndLosesTheElectionIsCopiedAgain() {
+        ScriptedReplica replica = new ScriptedReplica(
+                disk, COMPACTED.toBuilder().deleteRetentionMs(1_000).build());
+        replica.tell(new Partition.Follow(new PartitionImage(
+                0, BOTH, List.of(), List.of(), 1, List.of(), List.of(), PartitionImage.NO_LEADER, 2, 2)));
+        replica.tell(new Partition.Follow(Images.of(2, 3, 3, BOTH, List.of(2))));
+
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 6, 0));
+        replica.pass(10_000);
+
+        assertThat(replica.fetches).extracting(FetchFrom::offset).startsWith(3L).endsWith(0L);
+    }
+
     /** So it is after a restore without the files' times, and after a restart during the first copy. */
     @Test
     void newFilesWithOldRecordsAreAnOldLog() {

@@ -51,9 +51,7 @@ public final class Losses {
      * @param idleMs how old its newest records are
      */
     public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
-        boolean countedOn = partition.isr().contains(nodeId)
-                || partition.elr().contains(nodeId)
-                || (!partition.hasLeader() && partition.lastKnownLeader() == nodeId);
+        boolean countedOn = partition.isr().contains(nodeId) || partition.elr().contains(nodeId);
         return config.isCompacted() && !countedOn && idleMs > config.deleteRetentionMs();
     }
 
