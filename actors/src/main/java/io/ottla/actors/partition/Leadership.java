@@ -88,6 +88,7 @@ final class Leadership {
             state.decided(partition, replica.uptimeMs());
         }
         inSyncChanged();
+        deletions.complete(lowWatermark());
     }
 
     /** The log has new settings, or a new pointer into tiered storage. */
@@ -270,6 +271,8 @@ final class Leadership {
     void progressed() {
         log.updateHighWatermark(state.highWatermark());
         LogView view = log.view();
+        // The controller keeps the start of a tiered log.
+        state.setDeletedBelow(log.isTiered() ? 0 : view.logStartOffset());
         replica.publish(PartitionView.Role.LEADING, leaderEpoch, view, electedAtOffset);
         pending.complete(state.safeEnd(), state.highWatermark());
     }

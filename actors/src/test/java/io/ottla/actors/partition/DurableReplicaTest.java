@@ -3,6 +3,7 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.LogView;
@@ -70,6 +71,19 @@ class DurableReplicaTest {
 
         assertThat(replica.fetches).extracting(FetchFrom::logStartOffset).containsExactly(2L);
         assertThat(afterPowerFailure().logStartOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aFollowerJoinsOnlyOnceItHasDeletedWhatItsLeaderHas() {
+        ScriptedReplica replica = leaderOfThreeRecords(DURABLE);
+        replica.tell(new Partition.DeleteRecords(2, Duration.ofSeconds(30), answers::add));
+        replica.tell(new Partition.Lead(Images.of(1, 1, 2, BOTH, ALONE)));
+
+        replica.tell(new Partition.FollowerFetched(1, new FollowerFetch(2, 7, 1, 3, 0, 3)));
+        assertThat(replica.proposals).isEmpty();
+        replica.tell(new Partition.FollowerFetched(1, new FollowerFetch(2, 7, 1, 3, 2, 3)));
+
+        assertThat(replica.proposals).hasSize(1);
     }
 
     @Test

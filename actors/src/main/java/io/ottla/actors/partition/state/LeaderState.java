@@ -43,6 +43,7 @@ public final class LeaderState {
     private Set<Integer> maximalIsr = Set.of();
     private @Nullable IsrChange proposed;
     private long highWatermark;
+    private long deletedBelow;
     private boolean hasRoom = true;
     private boolean handOverRefused;
     private boolean awaitsOutsider;
@@ -137,6 +138,11 @@ public final class LeaderState {
     public void setRoom(boolean ownDiskHasRoom) {
         hasRoom = ownDiskHasRoom;
         handOverRefused = false;
+    }
+
+    /** A follower joins only once it has deleted its records below this offset too. As leader it would bring them back. */
+    public void setDeletedBelow(long offset) {
+        deletedBelow = offset;
     }
 
     /** Whether the log must not grow, because another replica is about to lead and has to have all of it. */
@@ -291,11 +297,13 @@ public final class LeaderState {
         return followers.length > 0;
     }
 
-    /** No replica on a broker that serves has anything below this offset. */
+    /** No replica that is eligible as leader, or on a broker that serves, has anything below this offset. */
     public long lowWatermark(long ownLogStart) {
         long lowest = ownLogStart;
         for (FollowerProgress follower : followers) {
-            if (brokers.isAlive(follower.id())) {
+            if (brokers.isAlive(follower.id())
+                    || maximalIsr.contains(follower.id())
+                    || partition.elr().contains(follower.id())) {
                 lowest = Math.min(lowest, follower.logStart());
             }
         }
@@ -319,6 +327,7 @@ public final class LeaderState {
                 && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
                 && follower.end() >= highWatermark
                 && follower.end() >= epochStart
+                && follower.logStart() >= deletedBelow
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
     }
 

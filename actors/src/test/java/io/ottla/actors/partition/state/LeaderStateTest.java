@@ -320,15 +320,19 @@ class LeaderStateTest {
     }
 
     @Test
-    void theLowWatermarkIsThatOfTheReplicasWhoseBrokersServe() {
+    void theLowWatermarkIsThatOfTheReplicasThatServeOrMayLead() {
         LeaderState leader = elected(ALL, 1, 0);
         leader.appended(10, 10, nowMs);
         leader.fetched(new FollowerFetch(2, 7, 0, 10, 4, 10), nowMs);
         assertThat(leader.lowWatermark(5)).isEqualTo(-1);
 
         fenced.add(3);
-
+        assertThat(leader.lowWatermark(5)).as("it may become eligible").isEqualTo(-1);
+        leader.decided(Images.of(1, 1, 2, ALL, List.of(1, 2)), nowMs);
         assertThat(leader.lowWatermark(5)).isEqualTo(4);
+
+        leader.decided(new PartitionImage(0, ALL, List.of(1, 2), List.of(3), -1, List.of(), List.of(), 1, 1, 3), nowMs);
+        assertThat(leader.lowWatermark(5)).isEqualTo(-1);
     }
 
     private LeaderState elected(List<Integer> isr, int minInSync, long end) {
