@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.LogDirs;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Cordon;
+import io.ottla.actors.partition.FlushRounds;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.storage.Deletion;

@@ -1,4 +1,4 @@
-package io.ottla.actors.node;
+package io.ottla.actors.partition;
 
 import io.ottla.actors.reply.WakeUps;
 import java.util.ArrayList;
@@ -13,13 +13,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * Runs the flushes that share an fsync of the write-ahead log. Its thread wakes when the partitions have ended their round, and wakes
  * theirs when it has ended its own. The queue holds at most one flush of each log. Thread-safe.
  */
-final class FlushRounds implements Executor {
+public final class FlushRounds implements Executor {
     private final Queue<Runnable> flushes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Executor thread;
     private final Runnable wake = this::wake;
 
-    FlushRounds(Executor thread) {
+    /** Rounds on this single thread. */
+    public FlushRounds(Executor thread) {
         this.thread = thread;
     }
 
