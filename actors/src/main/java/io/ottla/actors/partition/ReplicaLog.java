@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +53,7 @@ final class ReplicaLog implements MirrorLog {
     /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
     private boolean copyOrdered;
 
-    /** Whether the log may have missed deletions, and has not caught up since. Null before its first role under a leader. */
+    /** Whether the log may have missed deletions, and has not been in sync since. Null before its first role under a leader. */
     private @Nullable Boolean outdated;
 
     private final FirstCopy firstCopy = new FirstCopy();
@@ -229,9 +228,9 @@ final class ReplicaLog implements MirrorLog {
         if (!Boolean.TRUE.equals(outdated)) {
             return false;
         }
-        boolean givesUp = end < leaderHighWatermark && Losses.isCompacted(batches, end);
-        long endAfter = batches.lastBatch().map(RecordBatch::nextOffset).orElse(end);
-        outdated = !givesUp && endAfter < leaderHighWatermark;
+        // After a crash of all replicas the leader's watermark is an old one, and does not tell who has caught up.
+        boolean givesUp = Losses.isCompacted(batches, end);
+        outdated = !givesUp;
         if (givesUp) {
             log.cuts()
                     .setAside(

@@ -133,7 +133,8 @@ class DamagedFollowerTest {
                 0, BOTH, List.of(), List.of(), 1, List.of(), List.of(), PartitionImage.NO_LEADER, 2, 2)));
         replica.tell(new Partition.Follow(Images.of(2, 3, 3, BOTH, List.of(2))));
 
-        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 6, 0));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, MemoryRecords.EMPTY, 0, 0));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 0, 0));
         replica.pass(10_000);
 
         assertThat(replica.fetches).extracting(FetchFrom::offset).startsWith(3L).endsWith(0L);
