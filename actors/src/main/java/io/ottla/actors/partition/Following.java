@@ -44,6 +44,9 @@ final class Following extends OnlineReplica {
 
     /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
     private boolean comparesStart;
+    /** Whether this leader has had a record to compare the log's end with. */
+    private boolean isCompared;
+
     /** Why the last that the leader sent could not be appended, or null; that is logged once. */
     private @Nullable String rejection;
 
@@ -125,6 +128,7 @@ final class Following extends OnlineReplica {
     private void closeFeed() {
         role = null;
         lastCut = null;
+        isCompared = false;
         replica.handle().setFollowerLag(0);
         replica.handle().setFollowerStatus(null);
         feed.close();
@@ -146,7 +150,12 @@ final class Following extends OnlineReplica {
             return onMoved(answer.logStartOffset());
         } else if (!replica.hasRoom() && TierAlignment.isOvertaken(log.view(), log.tier())) {
             return rebuild(log.tier().end());
+        } else if (!isCompared
+                && !log.isTiered()
+                && FollowerState.mayDivergeUnseen(ownLog(), log.view().highWatermark(), answer.logStartOffset())) {
+            return align(new Remedy.RestartAt(answer.logStartOffset()));
         }
+        isCompared = true;
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
@@ -322,10 +331,14 @@ final class Following extends OnlineReplica {
 
     private Role onMaintain(Partition.Maintain maintain) {
         return guarded(() -> {
+            long startBefore = log.view().logStartOffset();
             if (log.maintain(maintain.nowMs())) {
                 publish();
             }
             log.flushes().startIfDue();
+            if (log.view().logStartOffset() != startBefore) {
+                fetchOnceSafe();
+            }
             replica.handle().forgetFinishedWaiters();
         });
     }

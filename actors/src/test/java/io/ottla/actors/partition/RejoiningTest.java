@@ -9,9 +9,13 @@ import io.ottla.storage.Fixture;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.util.List;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The waits on a follower's way back into the ISR. */
 class RejoiningTest {
@@ -33,6 +37,38 @@ class RejoiningTest {
 
         replica.pass(ScriptedReplica.JOB_MS);
         assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(1L);
+    }
+
+    @ParameterizedTest(name = "the leader starts at {0}")
+    @CsvSource({"2, false", "1, true"})
+    void aTailThatTheLeaderCannotCompareLeavesNoTransactionOpen(long leaderStart, boolean staysOpen) {
+        replica.tell(new Partition.Follow(Images.of(2, 1, 1, BOTH, BOTH)));
+        MemoryRecords open = MemoryRecords.withTransactionalRecords(
+                0, Compression.NONE, 7, (short) 0, 0, 1, new SimpleRecord(new byte[1]), new SimpleRecord(new byte[1]));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, open, 0, 0));
+        replica.tell(new Partition.Follow(Images.of(2, 2, 2, BOTH, List.of(2))));
+
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, MemoryRecords.EMPTY, 2, leaderStart));
+        replica.pass(ScriptedReplica.JOB_MS);
+
+        assertThat(replica.fetches)
+                .last()
+                .returns(2L, FetchFrom::offset)
+                .returns(leaderStart, FetchFrom::logStartOffset);
+        replica.tell(new Partition.Lead(Images.of(1, 3, 3, List.of(1), List.of(1))));
+        replica.tell(Partition.Append.ofCoordinator(Fixture.batch("later"), (short) 1, 3, answer -> {}));
+        assertThat(replica.handle().view().log().lastStableOffset()).isEqualTo(staysOpen ? 1 : 3);
+    }
+
+    @Test
+    void aFollowerReportsAStartThatItsOwnRetentionHasMoved() {
+        replica.tell(new Partition.Follow(Images.of(2, 1, 1, BOTH, BOTH)));
+        MemoryRecords old = MemoryRecords.withRecords(0, Compression.NONE, 1, new SimpleRecord(1L, new byte[1]));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, old, 1, 0));
+
+        replica.tell(new Partition.Maintain(Fixture.NOW));
+
+        assertThat(replica.fetches).last().extracting(FetchFrom::logStartOffset).isEqualTo(1L);
     }
 
     @Test

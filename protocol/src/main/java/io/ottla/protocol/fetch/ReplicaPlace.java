@@ -60,8 +60,9 @@ final class ReplicaPlace implements FollowerSession {
         logStartOffset = followersLogStart;
         owesPosition = false;
         unreported = true;
-        if (next.maxBytes() == Follower.NO_ROOM) {
-            // It fetches only to learn the watermark and the log start.
+        // Without room it fetches only to learn the log start. It takes none from an error, or while it waits for its
+        // disk.
+        if (next.maxBytes() == Follower.NO_ROOM || followersLogStart < toldLogStart) {
             toldLogStart = NOTHING_TOLD;
         }
     }

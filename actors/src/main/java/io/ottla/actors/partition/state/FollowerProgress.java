@@ -66,6 +66,11 @@ final class FollowerProgress {
         fetchedMs = nowMs;
     }
 
+    /** When it last named its position. */
+    long fetchedMs() {
+        return fetchedMs;
+    }
+
     /** How long it last took to get what there was at its fetch before; 0 if it then had everything. */
     long roundMs() {
         return roundMs;

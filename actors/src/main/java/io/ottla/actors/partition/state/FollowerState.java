@@ -69,6 +69,14 @@ public final class FollowerState {
     }
 
     /**
+     * Whether the leader has deleted all that it could compare the log's uncommitted tail with. The tail may then lack the marker of a
+     * transaction, which would stay open here.
+     */
+    public static boolean mayDivergeUnseen(OwnLog log, long highWatermark, long leaderStart) {
+        return log.endOffset() == leaderStart && highWatermark < leaderStart;
+    }
+
+    /**
      * The offset from which a leader's batches contradict its own log. That shows when it asks for the same cut twice in a row,
      * because it has sent all that lies above the cut itself.
      *

@@ -33,6 +33,9 @@ public final class LeaderState {
     /** After a refusal, the next proposal comes so much later. Fetches lead to none meanwhile. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
 
+    /** A follower that has all records and reports no new start for so long joins anyway. */
+    private static final long START_PATIENCE_MS = 60_000;
+
     private final int nodeId;
     private final Brokers brokers;
     private final long epochStart;
@@ -327,8 +330,13 @@ public final class LeaderState {
                 && follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
                 && follower.end() >= highWatermark
                 && follower.end() >= epochStart
-                && follower.logStart() >= deletedBelow
+                && hasDeleted(follower, nowMs)
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
+    }
+
+    /** A follower of 0.2.0 does not report a start that its own retention has moved. One that hears nothing connects anew sooner than this. */
+    private boolean hasDeleted(FollowerProgress follower, long nowMs) {
+        return follower.logStart() >= deletedBelow || nowMs - follower.fetchedMs() > START_PATIENCE_MS;
     }
 
     private void assign(long nowMs) {
