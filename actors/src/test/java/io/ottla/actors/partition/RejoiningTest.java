@@ -61,6 +61,18 @@ class RejoiningTest {
     }
 
     @Test
+    void aLogThatBeginsAnewAtItsLeadersStartTakesTheRecordsFromThere() {
+        replica.tell(new Partition.Follow(Images.of(2, 1, 1, BOTH, List.of(2))));
+        replica.tell(new Partition.FromLeader(replica, Errors.OFFSET_OUT_OF_RANGE, null, MemoryRecords.EMPTY, 7, 6));
+        replica.pass(ScriptedReplica.JOB_MS);
+
+        MemoryRecords next = MemoryRecords.withRecords(6, Compression.NONE, 1, new SimpleRecord(new byte[1]));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, next, 7, 6));
+
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(0L, 6L, 7L);
+    }
+
+    @Test
     void aFollowerReportsAStartThatItsOwnRetentionHasMoved() {
         replica.tell(new Partition.Follow(Images.of(2, 1, 1, BOTH, BOTH)));
         MemoryRecords old = MemoryRecords.withRecords(0, Compression.NONE, 1, new SimpleRecord(1L, new byte[1]));

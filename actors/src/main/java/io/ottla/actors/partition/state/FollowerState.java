@@ -73,7 +73,7 @@ public final class FollowerState {
      * transaction, which would stay open here.
      */
     public static boolean mayDivergeUnseen(OwnLog log, long highWatermark, long leaderStart) {
-        return log.endOffset() == leaderStart && highWatermark < leaderStart;
+        return log.endOffset() == leaderStart && Math.max(log.startOffset(), highWatermark) < leaderStart;
     }
 
     /**
