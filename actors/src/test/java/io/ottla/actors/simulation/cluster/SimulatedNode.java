@@ -178,8 +178,9 @@ final class SimulatedNode implements Brokers {
         }
     }
 
+    /** A replay is no append: it writes bytes that had room before the crash. */
     private void refuseAppend(Path file) throws IOException {
-        if (!file.getParent().toString().endsWith("-stray")) {
+        if (directory != null && !file.getParent().toString().endsWith("-stray")) {
             throw new IOException(DiskErrors.NO_SPACE_LEFT);
         }
     }
