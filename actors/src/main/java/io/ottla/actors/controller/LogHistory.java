@@ -4,13 +4,14 @@ import io.ottla.storage.EpochStart;
 import java.util.List;
 
 /**
- * What a replica says of its log: where the newest leader epochs start, and where the log ends. Two logs that have a record of the
+ * What a replica says of its log: where the newest leader epochs start, and where the log starts and ends. Two logs that have a record of the
  * same epoch at the same offset are equal up to there (KIP-101).
  *
  * @param epochs in rising order; each has at least one offset of the log
+ * @param startOffset the records below it are deleted
  * @param highWatermark what the replica knows to be committed; after a crash that is an older one
  */
-public record LogHistory(List<EpochStart> epochs, long endOffset, long highWatermark) {
+public record LogHistory(List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark) {
     /** Keeps the report of many partitions within one message. */
     private static final int MAX_EPOCHS = 32;
 
@@ -21,16 +22,24 @@ public record LogHistory(List<EpochStart> epochs, long endOffset, long highWater
     }
 
     /** The history of a log with these epochs, some of which may have no record. */
-    public static LogHistory of(List<EpochStart> epochs, long endOffset, long highWatermark) {
+    public static LogHistory of(List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark) {
         List<EpochStart> written =
                 epochs.stream().filter(start -> start.offset() < endOffset).toList();
         return new LogHistory(
-                written.subList(Math.max(0, written.size() - MAX_EPOCHS), written.size()), endOffset, highWatermark);
+                written.subList(Math.max(0, written.size() - MAX_EPOCHS), written.size()),
+                startOffset,
+                endOffset,
+                highWatermark);
     }
 
     /** The epoch of the last record; -1 without records. */
     public int lastEpoch() {
         return epochs.isEmpty() ? NO_EPOCH : epochs.get(epochs.size() - 1).epoch();
+    }
+
+    /** Whether all records of this log are deleted, or it never had any. */
+    public boolean isEmpty() {
+        return startOffset == endOffset;
     }
 
     /** Whether this log contains the other and is longer. A log that ends before this history begins counts as its beginning. */

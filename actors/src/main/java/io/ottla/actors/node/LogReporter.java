@@ -10,6 +10,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.TierAlignment;
+import io.ottla.storage.LogView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -51,15 +52,17 @@ record LogReporter(NodeIdentity identity) {
             return Optional.empty();
         }
         TierPointer tier = image.tiers().topic(replica.id().topicId()).pointer(partition.partition());
-        // Without epochs a log contains no other, and one that has only the tail must not pass for the more complete.
         Optional<LogHistory> history = Optional.ofNullable(failed ? null : view)
-                .map(shown -> LogHistory.of(
-                        TierAlignment.mayLackStart(shown.log(), tier, partition, identity.nodeId())
-                                ? List.of()
-                                : shown.log().epochStarts(),
-                        shown.log().logEndOffset(),
-                        shown.log().highWatermark()));
+                .map(PartitionView::log)
+                .map(log -> historyOf(log, TierAlignment.mayLackStart(log, tier, partition, identity.nodeId())));
         return Optional.of(
                 new LogsReported.Log(replica.id().topicId(), partition.partition(), partition.leaderEpoch(), history));
+    }
+
+    /** A log that may have only the tail must not pass for the more complete. So it reports neither epochs nor a deletion. */
+    private static LogHistory historyOf(LogView log, boolean mayLackStart) {
+        return mayLackStart
+                ? LogHistory.of(List.of(), 0, log.logEndOffset(), log.highWatermark())
+                : LogHistory.of(log.epochStarts(), log.logStartOffset(), log.logEndOffset(), log.highWatermark());
     }
 }

@@ -59,6 +59,40 @@ class CrashedReplicasTest {
         assertThat(leader()).isIn(1, 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 8, 9})
+    void amongEqualLogsTheOneWithTheLatestDeletionLeads(int start) {
+        restart(1, 2, 3);
+
+        report(1, log(9, 0, start));
+        report(2, log(9, 0, start - 1));
+        report(3, log(9, 0, 0));
+
+        assertThat(leader()).isEqualTo(1);
+    }
+
+    @Test
+    void aDeletionDoesNotMakeAShorterOrADifferentLogWin() {
+        restart(1, 2, 3);
+
+        report(1, log(9, 0, 4, 7, 6));
+        report(2, log(8, 0, 8));
+        report(3, log(9, 0, 0));
+
+        assertThat(leader()).isEqualTo(3);
+    }
+
+    @Test
+    void aLongerLogThatMayLackItsStartDoesNotPassForAnEmptiedOne() {
+        restart(1, 2, 3);
+
+        report(1, new LogHistory(List.of(), 0, 900, 0));
+        report(2, log(100, 0, 0));
+        report(3, log(100, 0, 0));
+
+        assertThat(leader()).isEqualTo(3);
+    }
+
     @Test
     void theLastLeaderBeatsALongerLogOfALaterEpochThatLacksItsRecords() {
         restart(1, 2, 3);
@@ -82,7 +116,7 @@ class CrashedReplicasTest {
     @Test
     void aWatermarkDisprovesTheLogThatLeftTheIsrLast() {
         restart(1, 2, 3);
-        report(1, new LogHistory(log(900, 0, 0, 7, 50).epochs(), 900, 60));
+        report(1, new LogHistory(log(900, 0, 0, 7, 50).epochs(), 0, 900, 60));
         report(2, log(100, 0, 0));
         report(3, log(40, 0, 0));
 
@@ -204,13 +238,13 @@ class CrashedReplicasTest {
                 new Random(1));
     }
 
-    /** A log with this end, and pairs of an epoch and its start. */
+    /** A log with this end, and pairs of an epoch and its start. It starts with its first epoch, or else at its end. */
     private static LogHistory log(long end, int... starts) {
         List<EpochStart> epochs = new ArrayList<>();
         for (int at = 0; at < starts.length; at += 2) {
             epochs.add(new EpochStart(starts[at], starts[at + 1]));
         }
-        return LogHistory.of(epochs, end, 0);
+        return LogHistory.of(epochs, starts.length == 0 ? end : starts[1], end, 0);
     }
 
     private void fence(int... ids) {

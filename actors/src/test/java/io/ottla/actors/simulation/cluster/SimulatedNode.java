@@ -324,7 +324,8 @@ final class SimulatedNode implements Brokers {
                         .flatMap(HostedReplica::view)
                         .filter(view -> view.leaderEpoch() == partition.leaderEpoch())
                         .map(PartitionView::log)
-                        .map(log -> LogHistory.of(log.epochStarts(), log.logEndOffset(), log.highWatermark()))
+                        .map(log -> LogHistory.of(
+                                log.epochStarts(), log.logStartOffset(), log.logEndOffset(), log.highWatermark()))
                         .ifPresent(history -> reported.add(new LogsReported.Log(
                                 topic.id(), partition.partition(), partition.leaderEpoch(), Optional.of(history))));
             }

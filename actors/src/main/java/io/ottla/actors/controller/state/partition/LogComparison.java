@@ -36,18 +36,38 @@ record LogComparison(
      * that differ, the highest epoch does not decide: a replica may end in a later epoch with records that were never committed.
      */
     int mostComplete(int firstChoice, List<Integer> candidates) {
-        LogHistory chosen = logs.get(firstChoice);
-        return candidates.stream()
-                .filter(id -> chosen != null && logs.containsKey(id) && continues(log(id), chosen))
+        if (!logs.containsKey(firstChoice)) {
+            return firstChoice;
+        }
+        List<Integer> reported = candidates.stream().filter(logs::containsKey).toList();
+        return reported.stream()
+                .filter(id -> continues(log(id), log(firstChoice)))
                 .min(likeliestFirst())
                 .map(longer -> mostComplete(longer, candidates))
-                .orElse(firstChoice);
+                .orElseGet(() -> withLatestDeletion(firstChoice, reported));
     }
 
-    /** Only committed records are deleted, so an emptied log continues each shorter one. An unclean election may have given its offsets up. */
+    /** Among equal logs, the one with the highest start leads. Another would bring deleted records back. */
+    private int withLatestDeletion(int choice, List<Integer> reported) {
+        LogHistory chosen = log(choice);
+        return reported.stream()
+                .filter(id -> log(id).startOffset() > chosen.startOffset() && endsLike(log(id), chosen))
+                .max(Comparator.comparingLong(id -> log(id).startOffset()))
+                .orElse(choice);
+    }
+
+    private boolean endsLike(LogHistory log, LogHistory other) {
+        return log.endOffset() == other.endOffset()
+                && (log.lastEpoch() == other.lastEpoch() || hasDeletedAllOf(log, other));
+    }
+
     private boolean continues(LogHistory log, LogHistory other) {
-        boolean isEmptiedBeyond = log.epochs().isEmpty() && log.endOffset() > other.endOffset();
-        return log.continues(other) || (isEmptiedBeyond && (uncleanEpoch == 0 || other.lastEpoch() < uncleanEpoch));
+        return log.continues(other) || (log.endOffset() > other.endOffset() && hasDeletedAllOf(log, other));
+    }
+
+    /** Only committed records are deleted, so an emptied log stands for all below its end. An unclean election may have given those offsets out anew. */
+    private boolean hasDeletedAllOf(LogHistory log, LogHistory other) {
+        return log.isEmpty() && (uncleanEpoch == 0 || other.lastEpoch() < uncleanEpoch);
     }
 
     /** The candidate most likely to hold all committed records; empty unless all have reported. */
