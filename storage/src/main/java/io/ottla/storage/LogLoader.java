@@ -208,9 +208,13 @@ final class LogLoader {
             endOffset = holeEnd;
         }
         segments.refreshViews();
+        // An emptied log keeps the epoch at its end, which tells an election how recent it is.
+        boolean isEmptied = endOffset > 0
+                && endOffset == segments.firstOffset()
+                && !config.tier().enabled();
         return new LoadedLog(
                 segments,
-                recovery.epochs().truncateFromEnd(endOffset),
+                recovery.epochs().truncateFromEnd(isEmptied ? endOffset + 1 : endOffset),
                 recovery.producers(),
                 segments.firstOffset(),
                 endOffset,

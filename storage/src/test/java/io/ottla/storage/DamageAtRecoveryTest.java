@@ -169,4 +169,20 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         assertThat(log.isFlushDue(NOW + WriteBehind.QUIET_INTERVAL_MS - 1)).isFalse();
         assertThat(log.isFlushDue(NOW + WriteBehind.QUIET_INTERVAL_MS)).isTrue();
     }
+
+    @Test
+    void anEmptiedLogKeepsItsNewestEpochThroughCrashes() {
+        commitAll();
+        log.advanceLogStart(log.view().logEndOffset());
+        log.deleteExpired(NOW).forEach(Runnable::run);
+        log.startLeaderEpoch(9);
+
+        directory.close();
+        for (int crashes = 0; crashes < 3; crashes++) {
+            reopen();
+            assertThat(log.view().sizeInBytes()).isZero();
+            assertThat(log.view().latestEpoch()).hasValue(9);
+            disk.processGone();
+        }
+    }
 }

@@ -8,10 +8,12 @@ import java.util.List;
  * same epoch at the same offset are equal up to there (KIP-101).
  *
  * @param epochs in rising order; each has at least one offset of the log
+ * @param newestEpoch the last epoch in which the replica has taken a record or led, even if the log is empty now; -1 if unknown
  * @param startOffset the records below it are deleted
  * @param highWatermark what the replica knows to be committed; after a crash that is an older one
  */
-public record LogHistory(List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark) {
+public record LogHistory(
+        List<EpochStart> epochs, int newestEpoch, long startOffset, long endOffset, long highWatermark) {
     /** Keeps the report of many partitions within one message. */
     private static final int MAX_EPOCHS = 32;
 
@@ -27,6 +29,7 @@ public record LogHistory(List<EpochStart> epochs, long startOffset, long endOffs
                 epochs.stream().filter(start -> start.offset() < endOffset).toList();
         return new LogHistory(
                 written.subList(Math.max(0, written.size() - MAX_EPOCHS), written.size()),
+                epochs.isEmpty() ? NO_EPOCH : epochs.get(epochs.size() - 1).epoch(),
                 startOffset,
                 endOffset,
                 highWatermark);

@@ -59,6 +59,33 @@ class CrashedReplicasTest {
         assertThat(leader()).isIn(1, 2);
     }
 
+    @ParameterizedTest(name = "it has taken records after that election: {0}")
+    @ValueSource(booleans = {true, false})
+    void afterAnUncleanElectionAnEmptiedLogWinsOnlyIfItIsRecent(boolean isRecent) {
+        restart(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(id -> report(id, log(1, 0, 0)));
+        int unclean = partition().uncleanEpoch();
+        restart(1, 2, 3);
+
+        report(1, log(15, isRecent ? unclean : unclean - 1, 15));
+        report(2, log(1, 0, 0));
+        report(3, log(5, 0, 0, unclean, 1));
+
+        assertThat(leader()).isEqualTo(isRecent ? 1 : 3);
+    }
+
+    @ParameterizedTest(name = "the longer log ends in epoch {0}")
+    @ValueSource(ints = {1, 2})
+    void aLongerLogBeatsAnEmptiedOneOnlyIfItHasReachedItsEpoch(int epoch) {
+        restart(1, 2, 3);
+
+        report(1, log(12, epoch, 0));
+        report(2, log(5, 2, 5));
+        report(3, log(5, 2, 5));
+
+        assertThat(leader()).isEqualTo(epoch == 2 ? 1 : 3);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 8, 9})
     void amongEqualLogsTheOneWithTheLatestDeletionLeads(int start) {
@@ -86,7 +113,7 @@ class CrashedReplicasTest {
     void aLongerLogThatMayLackItsStartDoesNotPassForAnEmptiedOne() {
         restart(1, 2, 3);
 
-        report(1, new LogHistory(List.of(), 0, 900, 0));
+        report(1, LogHistory.of(List.of(), 0, 900, 0));
         report(2, log(100, 0, 0));
         report(3, log(100, 0, 0));
 
@@ -116,7 +143,7 @@ class CrashedReplicasTest {
     @Test
     void aWatermarkDisprovesTheLogThatLeftTheIsrLast() {
         restart(1, 2, 3);
-        report(1, new LogHistory(log(900, 0, 0, 7, 50).epochs(), 0, 900, 60));
+        report(1, LogHistory.of(log(900, 0, 0, 7, 50).epochs(), 0, 900, 60));
         report(2, log(100, 0, 0));
         report(3, log(40, 0, 0));
 

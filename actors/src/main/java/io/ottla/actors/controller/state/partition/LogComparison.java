@@ -62,12 +62,25 @@ record LogComparison(
     }
 
     private boolean continues(LogHistory log, LogHistory other) {
-        return log.continues(other) || (log.endOffset() > other.endOffset() && hasDeletedAllOf(log, other));
+        return !isDeposed(log, other)
+                && (log.continues(other) || (log.endOffset() > other.endOffset() && hasDeletedAllOf(log, other)));
     }
 
-    /** Only committed records are deleted, so an emptied log stands for all below its end. An unclean election may have given those offsets out anew. */
+    /** An emptied log has no record to compare. If clean elections have led it to a later epoch, no record behind its end was committed earlier. */
+    private boolean isDeposed(LogHistory log, LogHistory other) {
+        return other.isEmpty()
+                && other.endOffset() > 0
+                && uncleanEpoch <= log.lastEpoch()
+                && log.lastEpoch() < other.newestEpoch();
+    }
+
+    /**
+     * Only committed records are deleted, so an emptied log stands for all below its end. That fails if it is from before an unclean
+     * election, and the other log has records from after it.
+     */
     private boolean hasDeletedAllOf(LogHistory log, LogHistory other) {
-        return log.isEmpty() && (uncleanEpoch == 0 || other.lastEpoch() < uncleanEpoch);
+        return log.isEmpty()
+                && (uncleanEpoch == 0 || log.newestEpoch() >= uncleanEpoch || other.lastEpoch() < uncleanEpoch);
     }
 
     /** The candidate most likely to hold all committed records; empty unless all have reported. */
