@@ -76,6 +76,14 @@ public final class LogCuts {
         });
     }
 
+    /** Whether a compaction may have removed records below this offset, because of records from there on. */
+    public boolean mayLoseKeys(long offset) {
+        // The checkpoint is written only when a compaction ends.
+        long compactedTo = Math.max(
+                log.segments.active().baseOffset(), log.context.checkpoints().cleanedTo(log.partition));
+        return log.config.isCompacted() && offset > log.startOffset && offset < compactedTo;
+    }
+
     /** Sets the whole log aside, so that it is copied again. */
     public void setAside(String why, long nowMs) {
         try {

@@ -42,8 +42,8 @@ final class Following extends OnlineReplica {
     /** What the log was last aligned by, under this leader. */
     private @Nullable Remedy lastCut;
 
-    /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
-    private boolean comparesStart;
+    /** Whether the log may have only the tail of a log that was tiered. */
+    private boolean mayLackStart;
     /** Whether this leader has had a record to compare the log's end with. */
     private boolean isCompared;
 
@@ -111,7 +111,7 @@ final class Following extends OnlineReplica {
         publish();
         if (partition.hasLeader()) {
             role = follow;
-            comparesStart = TierAlignment.mayLackStart(log.view(), log.tier(), partition, replica.nodeId());
+            mayLackStart = TierAlignment.mayLackStart(log.view(), log.tier(), partition, replica.nodeId());
             feed = replica.replication().leaders().open(partition.leader(), leaderEpoch, replica.handle());
             replica.handle().setFollowerStatus(new FollowerStatus(partition.leader(), feed, null));
             return guarded(this::fetchOnceSafe);
@@ -152,9 +152,11 @@ final class Following extends OnlineReplica {
             return rebuild(log.tier().end());
         } else if (!isCompared
                 && !log.isTiered()
-                && FollowerState.mayDivergeUnseen(ownLog(), log.view().highWatermark(), answer.logStartOffset())) {
+                && FollowerState.mayDivergeUnseen(
+                        ownLog(), log.view().highWatermark(), answer.logStartOffset(), missedElection())) {
             return align(new Remedy.RestartAt(answer.logStartOffset()));
         }
+        boolean comparesStart = awaitsStart();
         isCompared = true;
         return guarded(() -> {
             if (comparesStart) {
@@ -172,8 +174,19 @@ final class Following extends OnlineReplica {
         return role == null ? PartitionImage.NO_LEADER : role.partition().leader();
     }
 
+    private int missedElection() {
+        return role == null || isCompared || log.isTiered()
+                ? 0
+                : FollowerState.missedElection(role.partition(), replica.nodeId());
+    }
+
+    /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
+    private boolean awaitsStart() {
+        return mayLackStart || FollowerState.mayStartTooLate(ownLog(), missedElection());
+    }
+
     private void compareStart(long leaderStart) {
-        comparesStart = false;
+        mayLackStart = false;
         if (TierAlignment.lacksStart(log.view(), log.tier(), leaderStart)) {
             LOG.info(
                     "{}: copying the log again from offset {}", replica.handle().id(), leaderStart);
@@ -214,7 +227,7 @@ final class Following extends OnlineReplica {
         }
         lastCut = remedy;
         if (remedy instanceof Remedy.CutTo cut) {
-            log.truncateTo(cut.offset());
+            log.alignAt(cut.offset());
         } else if (remedy instanceof Remedy.RestartAt restart) {
             log.restartAt(restart.offset());
         }
@@ -307,7 +320,7 @@ final class Following extends OnlineReplica {
 
     private FetchFrom position() {
         FollowerLogView own = ownLog();
-        return new FetchFrom(own.endOffset(), own.lastEpoch(), own.startOffset(), replica.hasRoom() && !comparesStart);
+        return new FetchFrom(own.endOffset(), own.lastEpoch(), own.startOffset(), replica.hasRoom() && !awaitsStart());
     }
 
     private FollowerLogView ownLog() {

@@ -170,6 +170,21 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
+    /** Cuts a follower's log where it differs from its leader's. */
+    void alignAt(long offset) {
+        if (offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
+            setAside(
+                    "its leader lacks records that may have replaced older ones in a compaction, so the log is copied again");
+        } else {
+            truncateTo(offset);
+        }
+    }
+
+    private void setAside(String why) {
+        log.cuts().setAside(why, replica.nowMs());
+        cutCopy();
+    }
+
     /** Cuts records that the leader has sent itself, so none is set aside. */
     void discardFrom(long offset) {
         log.truncateTo(offset);
@@ -232,11 +247,8 @@ final class ReplicaLog implements MirrorLog {
         boolean givesUp = Losses.isCompacted(batches, end);
         outdated = !givesUp;
         if (givesUp) {
-            log.cuts()
-                    .setAside(
-                            "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again",
-                            replica.nowMs());
-            cutCopy();
+            setAside(
+                    "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again");
         }
         return givesUp;
     }

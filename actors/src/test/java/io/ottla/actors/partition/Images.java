@@ -50,6 +50,27 @@ public final class Images {
                 leaderEpoch);
     }
 
+    /** A partition on nodes 1 and 2 that node 2 leads since an unclean election. */
+    static PartitionImage ledUncleanlyByNodeTwo(int leaderEpoch, int uncleanEpoch, List<Integer> isr) {
+        return new PartitionImage(
+                0,
+                List.of(1, 2),
+                isr,
+                List.of(),
+                PartitionImage.NO_LEADER,
+                List.of(),
+                List.of(),
+                2,
+                leaderEpoch,
+                leaderEpoch,
+                List.of(),
+                0,
+                Optional.empty(),
+                false,
+                List.of(),
+                uncleanEpoch);
+    }
+
     /** A partition with this leader and no reassignment. */
     public static PartitionImage of(
             int leader, int leaderEpoch, int partitionEpoch, List<Integer> replicas, List<Integer> isr) {

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition.state;
 
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.storage.EpochEndOffset;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +69,26 @@ public final class FollowerState {
         return log.endOffset() > leaderEnd ? cut(log, leaderEnd) : new Remedy.Nothing();
     }
 
+    /** The leader epoch of the last unclean election, if this replica's log may be from before it; otherwise 0. */
+    public static int missedElection(PartitionImage partition, int nodeId) {
+        return Losses.isCountedOn(partition, nodeId) ? 0 : partition.uncleanEpoch();
+    }
+
     /**
      * Whether the leader has deleted all that it could compare the log's uncommitted tail with. The tail may then lack the marker of a
-     * transaction, which would stay open here.
+     * transaction, which would stay open here. An unclean election may also have given up what lies below the watermark.
      */
-    public static boolean mayDivergeUnseen(OwnLog log, long highWatermark, long leaderStart) {
-        return log.endOffset() == leaderStart && Math.max(log.startOffset(), highWatermark) < leaderStart;
+    public static boolean mayDivergeUnseen(OwnLog log, long highWatermark, long leaderStart, int missedElection) {
+        boolean isConfirmed = highWatermark >= leaderStart && log.lastEpoch() >= missedElection;
+        return log.endOffset() == leaderStart && log.startOffset() < leaderStart && !isConfirmed;
+    }
+
+    /**
+     * Whether an empty log may start above offsets that were given out anew after an unclean election. It has no epoch that would tell its
+     * leader. As leader it would delete those records.
+     */
+    public static boolean mayStartTooLate(OwnLog log, int missedElection) {
+        return missedElection > 0 && log.startOffset() > 0 && log.startOffset() == log.endOffset();
     }
 
     /**

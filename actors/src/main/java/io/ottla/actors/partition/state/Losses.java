@@ -39,9 +39,12 @@ public final class Losses {
 
     /** Whether a recovery may give up what it cannot read: another replica leads, and no election counts on this one. */
     public static boolean mayCutUnreadable(PartitionImage partition, int nodeId) {
-        return partition.hasLeader()
-                && !partition.isr().contains(nodeId)
-                && !partition.elr().contains(nodeId);
+        return partition.hasLeader() && !isCountedOn(partition, nodeId);
+    }
+
+    /** Whether a clean election may choose this replica. */
+    static boolean isCountedOn(PartitionImage partition, int nodeId) {
+        return partition.isr().contains(nodeId) || partition.elr().contains(nodeId);
     }
 
     /**
@@ -51,8 +54,7 @@ public final class Losses {
      * @param idleMs how old its newest records are
      */
     public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
-        boolean countedOn = partition.isr().contains(nodeId) || partition.elr().contains(nodeId);
-        return config.isCompacted() && !countedOn && idleMs > config.deleteRetentionMs();
+        return config.isCompacted() && !isCountedOn(partition, nodeId) && idleMs > config.deleteRetentionMs();
     }
 
     /** Whether compaction has removed a record from these batches, which continue a log that ends at this offset. */
