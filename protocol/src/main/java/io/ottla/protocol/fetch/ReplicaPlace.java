@@ -131,7 +131,8 @@ final class ReplicaPlace implements FollowerSession {
     void tell(PartitionRead read) {
         sentRecords = read.bytes() > 0;
         owesPosition = read.bytes() > 0 || read.isUrgent();
-        toldHighWatermark = read.data().highWatermark();
+        // A follower takes no watermark from an error, or from an answer that makes it cut.
+        toldHighWatermark = read.isUrgent() ? NOTHING_TOLD : read.data().highWatermark();
         toldLogStart = read.data().logStartOffset();
     }
 }
