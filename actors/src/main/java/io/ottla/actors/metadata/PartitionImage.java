@@ -158,9 +158,13 @@ public record PartitionImage(
                 electsUncleanly(change) ? leaderEpoch + 1 : uncleanEpoch);
     }
 
+    /** Such a leader is alone in the ISR. The new replica of a move may join the ISR and take the lead in one change. */
     private boolean electsUncleanly(PartitionChange change) {
         int next = change.leader();
-        return next != NO_LEADER && !isr.contains(next) && !elr.contains(next);
+        return next != NO_LEADER
+                && !isr.contains(next)
+                && !elr.contains(next)
+                && change.isr().size() == 1;
     }
 
     private List<Integer> departedAfter(PartitionChange change) {

@@ -227,7 +227,7 @@ final class Following extends OnlineReplica {
         }
         lastCut = remedy;
         if (remedy instanceof Remedy.CutTo cut) {
-            log.alignAt(cut.offset());
+            log.alignAt(cut.offset(), missedElection() > 0);
         } else if (remedy instanceof Remedy.RestartAt restart) {
             log.restartAt(restart.offset());
         }

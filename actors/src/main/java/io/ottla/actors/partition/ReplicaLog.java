@@ -170,9 +170,9 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
-    /** Cuts a follower's log where it differs from its leader's. */
-    void alignAt(long offset) {
-        if (offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
+    /** Cuts a follower's log where it differs from its leader's. Only one that no election counts on may give up more. */
+    void alignAt(long offset, boolean missedElection) {
+        if (missedElection && offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
             setAside(
                     "its leader lacks records that may have replaced older ones in a compaction, so the log is copied again");
         } else {

@@ -96,22 +96,36 @@ class MissedElectionTest {
         assertThat(replica.handle().view().log().lastStableOffset()).isEqualTo(7);
     }
 
-    /** Each segment has one batch. */
     @ParameterizedTest(name = "{0}, cut at {1}")
     @CsvSource({"COMPACT, 13, 0", "COMPACT, 14, 14", "DELETE, 13, 13"})
     void aCompactedLogIsCopiedAgainIfItsCutReachesASealedSegment(CleanupPolicy policy, long cut, long goesOnAt) {
-        replica = new ScriptedReplica(
-                new InMemoryDisk(),
-                LogConfig.builder()
-                        .cleanupPolicy(Set.of(policy))
-                        .segmentBytes(100)
-                        .build());
+        replica = withOneBatchInEachSegment(policy);
         copyAndDeleteBelow(0);
         returnAfterUncleanElection();
 
         divergeAt(cut);
 
         assertThat(replica.fetches).last().returns(goesOnAt, FetchFrom::offset);
+    }
+
+    @Test
+    void aCompactedLogThatIsInSyncLosesOnlyItsTail() {
+        replica = withOneBatchInEachSegment(CleanupPolicy.COMPACT);
+        copyAndDeleteBelow(0);
+        replica.tell(new Partition.Follow(Images.ledUncleanlyByNodeTwo(2, 2, BOTH)));
+
+        divergeAt(13);
+
+        assertThat(replica.fetches).last().returns(13L, FetchFrom::offset);
+    }
+
+    private static ScriptedReplica withOneBatchInEachSegment(CleanupPolicy policy) {
+        return new ScriptedReplica(
+                new InMemoryDisk(),
+                LogConfig.builder()
+                        .cleanupPolicy(Set.of(policy))
+                        .segmentBytes(100)
+                        .build());
     }
 
     private void copyAndDeleteBelow(long start) {

@@ -40,6 +40,14 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
+    void aNewReplicaThatJoinsAndLeadsInOneChangeIsElectedCleanly() {
+        PartitionImage done = orders(Clusters.inSync(reassigned(image, 4, 2), "orders", 1, 2, 4));
+
+        assertThat(done.leader()).isEqualTo(4);
+        assertThat(done.uncleanEpoch()).isZero();
+    }
+
+    @Test
     void anotherOrderIsThereAtOnce() {
         PartitionImage after = orders(reassigned(image, 2, 1));
 
