@@ -19,6 +19,7 @@ import org.apache.kafka.common.message.ListTransactionsResponseData.TransactionS
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,8 +78,9 @@ class ForgottenTest {
     @Test
     void transactionalIdsUnlessTheirTransactionIsOpen() {
         TransactionClient client = new TransactionClient(node);
-        InitProducerIdResponseData producer = client.init(5);
-        client.produce(12, producer, 0);
+        // On a busy machine the id may expire before its transaction begins.
+        InitProducerIdResponseData producer =
+                await().until(() -> client.init(5), fresh -> client.produce(12, fresh, 0) == Errors.NONE);
         client.initAs("another", 5);
 
         await().untilAsserted(() -> assertThat(transactions())
