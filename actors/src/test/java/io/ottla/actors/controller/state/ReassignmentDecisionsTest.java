@@ -128,6 +128,17 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
+    void withoutALeaderAnotherTargetDropsNoReplica() {
+        MetadataImage moving = Clusters.inSync(reassigned(image, 3, 4), "orders", 1, 2, 3);
+        MetadataImage lost = Clusters.fenced(Clusters.fenced(Clusters.fenced(moving, 1), 2), 3);
+        assertThat(orders(lost).hasLeader()).isFalse();
+
+        PartitionImage after = orders(reassigned(lost, 1, 2));
+
+        assertThat(after.removingReplicas()).containsExactlyInAnyOrder(3, 4);
+    }
+
+    @Test
     void refusesTargetsThatCannotBe() {
         assertThat(error(decide(image, true, 1, 1))).isEqualTo(Errors.INVALID_REPLICA_ASSIGNMENT);
         assertThat(error(decide(image, true, 1, 9))).isEqualTo(Errors.INVALID_REPLICA_ASSIGNMENT);

@@ -42,12 +42,13 @@ public final class Moves {
     /**
      * Sends a partition to a target, in the place of any reassignment under way. Nobody who holds everything committed is
      * dropped on the way: also a replica that an earlier reassignment was adding stays until the new one is complete.
+     * Without a leader all replicas stay, because an election may find the most complete log at any of them.
      */
     public static PartitionDraft begin(PartitionDraft draft, PartitionImage partition, List<Integer> target) {
         List<Integer> present = holders(partition);
         List<Integer> adding = new ArrayList<>(target);
         adding.removeAll(present);
-        List<Integer> removing = new ArrayList<>(present);
+        List<Integer> removing = new ArrayList<>(partition.hasLeader() ? present : partition.replicas());
         removing.removeAll(target);
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
