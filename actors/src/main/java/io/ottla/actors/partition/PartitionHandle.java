@@ -170,6 +170,14 @@ public final class PartitionHandle {
         return silenceMs;
     }
 
+    /** Whether this follower has said that its log starts behind the offset. Its retention may be ahead of its leader's. */
+    public boolean followerHasDeleted(int follower, long offset) {
+        return Arrays.stream(listeners)
+                .anyMatch(listener -> listener instanceof FollowerSession session
+                        && session.follower() == follower
+                        && session.logStartOffset() > offset);
+    }
+
     /**
      * What of the log is due for compaction; empty when nothing is, or the topic is not compacted. Looks at sizes, and at the age of records only where
      * the topic asks for it.

@@ -328,6 +328,11 @@ class SelfCheckTest {
 
     private record Fetching(int follower, long heardAtMs) implements FollowerSession {
         @Override
+        public long logStartOffset() {
+            return 0;
+        }
+
+        @Override
         public void changed() {}
     }
 

@@ -60,7 +60,9 @@ public final class PartitionReader {
             }
             Lookup.Leader replica = (Lookup.Leader) found;
             LogView log = replica.view().log();
-            OptionalInt nearer = replica.view().leads() ? near.find(topic, partition, consumer) : OptionalInt.empty();
+            OptionalInt nearer = replica.view().leads()
+                    ? near.find(topic, replica.handle(), position.offset(), consumer)
+                    : OptionalInt.empty();
             long limit = consumer.committedOnly() ? log.lastStableOffset() : log.highWatermark();
             if (position.offset() >= limit && replica.handle().sendsClientsAway()) {
                 break;

@@ -19,7 +19,7 @@ final class ReplicaPlace implements FollowerSession {
     private final ReplicaSession session;
     private final AtomicBoolean queued = new AtomicBoolean();
     private FetchPosition position;
-    private long logStartOffset;
+    private volatile long logStartOffset;
     private @Nullable PartitionHandle handle;
     private boolean owesPosition;
     private boolean unreported;
@@ -38,8 +38,8 @@ final class ReplicaPlace implements FollowerSession {
         return position;
     }
 
-    /** The first offset of the follower's log. */
-    long logStartOffset() {
+    @Override
+    public long logStartOffset() {
         return logStartOffset;
     }
 

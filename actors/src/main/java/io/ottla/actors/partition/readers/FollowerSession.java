@@ -7,4 +7,7 @@ public interface FollowerSession extends ViewListener {
 
     /** The {@code Uptime} of the session's last request. */
     long heardAtMs();
+
+    /** The first offset of the follower's log, as it has last said. */
+    long logStartOffset();
 }

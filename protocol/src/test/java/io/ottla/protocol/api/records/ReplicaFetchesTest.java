@@ -300,6 +300,16 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
         assertThat(consume("b").bytes()).isZero();
         assertThat(consume("a").data().preferredReadReplica()).isEqualTo(-1);
         assertThat(consume("nowhere").data().preferredReadReplica()).isEqualTo(-1);
+
+        FetchRequestData emptied = full(0, 1);
+        emptied.topics().get(0).partitions().get(0).setLogStartOffset(1);
+        emptied.replicaState()
+                .setReplicaEpoch(
+                        cluster.broker().metadata().image().brokers().get(2).epoch());
+        assertThat(ask(emptied).errorCode()).isEqualTo(Errors.NONE.code());
+        assertThat(consume("b").data().preferredReadReplica())
+                .as("after the follower has deleted the offset")
+                .isEqualTo(-1);
     }
 
     private PartitionRead consume(String rack) {
