@@ -78,7 +78,7 @@ public final class LogCompaction {
         return cleanable;
     }
 
-    /** Has {@link #run} keep all tombstones and transaction markers, because another replica may lack them. */
+    /** Has {@link #run} keep all tombstones, transaction markers and starts of leader epochs, because another replica may lack them. */
     public void keepDeletions() {
         keepsDeletions = true;
     }

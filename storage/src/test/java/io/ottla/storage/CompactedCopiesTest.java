@@ -12,6 +12,8 @@ import static io.ottla.storage.Fixture.TOPIC_ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.storage.CompactionRig.Kept;
+import io.ottla.storage.append.AppendContext;
+import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.FutureLog;
 import io.ottla.storage.directory.LogDirectory;
@@ -67,6 +69,26 @@ class CompactedCopiesTest {
                 assertThat(records(after.view())).isEqualTo(copied).isEqualTo(all.subList(0, copied.size()));
             }
         }
+    }
+
+    @Test
+    void whileAReplicaIsAwayACopyLearnsWhereEachEpochBegins() {
+        long start = original.view().logEndOffset();
+        original.startLeaderEpoch(2);
+        for (int batch = 0; batch < 50; batch++) {
+            original.appendAsLeader(
+                    CompactionRig.batchOf(CompactionRig.record("hot", "value-" + batch)), AppendContext.client(2, NOW));
+        }
+        original.updateHighWatermark(original.view().logEndOffset());
+        LogCompaction compaction = original.startCompaction(NOW);
+        compaction.keepDeletions();
+        compaction.run(CompactionOptions.DEFAULT, moved -> {}, CompactionRig.ownerOf(original));
+        assertThat(records(original.view())).noneMatch(kept -> kept.offset() == start);
+
+        PartitionLog copy = Fixture.newLog(SMALL);
+        copyAsFollower(copy, Integer.MAX_VALUE);
+
+        assertThat(copy.view().endOffsetForEpoch(1)).isEqualTo(new EpochEndOffset(1, start));
     }
 
     @Test
@@ -144,7 +166,7 @@ class CompactedCopiesTest {
             ByteBuffer bytes = ByteBuffer.allocate(slice.length());
             slice.copyTo(bytes);
             slice.release();
-            copy.appendAsFollower(MemoryRecords.readableRecords(bytes.flip()), 1, NOW);
+            copy.appendAsFollower(MemoryRecords.readableRecords(bytes.flip()), 2, NOW);
             copied++;
         }
         return copied;

@@ -13,7 +13,9 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
  * Decides record by record what a compacted log keeps (KIP-534 for tombstones and markers). A tombstone, and a marker whose transaction has no record
  * left, gets a horizon when it is met for the first time and goes when the horizon has passed.
  *
- * <p>An emptied batch stays, as its header alone, where it is the last of a segment or of an active producer. Batches come in the order of the log.
+ * <p>An emptied batch stays, as its header alone, where it is the last of a segment or of an active producer.
+ * While a replica is out of sync, so does the first of a leader epoch. A new copy of the log would otherwise begin that epoch too late,
+ * and take the absent replica's uncommitted tail for its own. Batches come in the order of the log.
  */
 public final class CompactionFilter {
     private final long nowMs;
@@ -23,6 +25,8 @@ public final class CompactionFilter {
     private final Map<Long, LastOfProducer> producers;
     private final boolean expires;
     private boolean lastOfSegment;
+    private boolean firstOfEpoch;
+    private int epoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
     private long recordsRead;
     private long recordsWithoutKey;
 
@@ -30,7 +34,7 @@ public final class CompactionFilter {
      * Decides by what the map knows.
      *
      * @param horizonMs what a tombstone or marker without a horizon gets
-     * @param expires whether tombstones and markers go once their horizon has passed
+     * @param expires whether all replicas are in sync, so that tombstones and markers go once their horizon has passed
      */
     public CompactionFilter(
             long nowMs,
@@ -64,6 +68,8 @@ public final class CompactionFilter {
 
     /** Writes what is kept of the next batch, whose bytes the buffer holds from index 0. */
     public void filter(RecordBatch batch, ByteBuffer bytes, StoredRecords records, ByteBufferOutputStream out) {
+        firstOfEpoch = batch.partitionLeaderEpoch() != epoch;
+        epoch = batch.partitionLeaderEpoch();
         boolean obsolete = transactions.isObsolete(batch);
         if (obsolete && (!batch.isControlBatch() || isBeyondHorizon(batch))) {
             keepHeader(batch, out);
@@ -80,7 +86,7 @@ public final class CompactionFilter {
     }
 
     private void keepHeader(RecordBatch emptied, ByteBufferOutputStream out) {
-        if (lastOfSegment || isLastOfProducer(emptied)) {
+        if (lastOfSegment || (firstOfEpoch && !expires) || isLastOfProducer(emptied)) {
             BatchRewrite.writeEmpty(emptied, out);
         }
     }

@@ -9,6 +9,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
  * deleted key, while the next has already removed its tombstone (safety rule R11).
  */
 public final class FirstCopy {
+    /** The source of a copy that has batches of two leaders. */
+    private static final int SEVERAL = -2;
+
     private int source = PartitionImage.NO_LEADER;
 
     /** Takes note of a leader's answer. Returns whether the log must be copied again from its start, instead of taking these batches. */
@@ -19,6 +22,9 @@ public final class FirstCopy {
         }
         if (source != leader && endOffset < highWatermark && Losses.isCompacted(batches, endOffset)) {
             return true;
+        }
+        if (source != leader && batches.sizeInBytes() > 0) {
+            source = SEVERAL;
         }
         if (batches.lastBatch().map(RecordBatch::nextOffset).orElse(endOffset) >= highWatermark) {
             source = PartitionImage.NO_LEADER;
