@@ -25,7 +25,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,14 @@ class CompactedCopiesTest {
         copyAsFollower(copy, Integer.MAX_VALUE);
 
         assertThat(copy.view().endOffsetForEpoch(1)).isEqualTo(new EpochEndOffset(1, start));
+        LogView view = original.view();
+        assertThat(CompactionRig.batches(view))
+                .as("a batch at each offset where retention may let the log start")
+                .extracting(RecordBatch::baseOffset)
+                .containsAll(IntStream.range(0, view.segmentCount())
+                        .mapToObj(index -> view.segment(index).baseOffset())
+                        .filter(base -> base >= start)
+                        .toList());
     }
 
     @Test

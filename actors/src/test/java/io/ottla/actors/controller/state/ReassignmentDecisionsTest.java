@@ -128,14 +128,15 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void withoutALeaderAnotherTargetDropsNoReplica() {
+    void withoutALeaderAnotherTargetKeepsAnAddedReplicaThatHasBeenInSync() {
         MetadataImage moving = Clusters.inSync(reassigned(image, 3, 4), "orders", 1, 2, 3);
-        MetadataImage lost = Clusters.fenced(Clusters.fenced(Clusters.fenced(moving, 1), 2), 3);
-        assertThat(orders(lost).hasLeader()).isFalse();
+        MetadataImage crashed = Clusters.restarted(Clusters.fenced(moving, 1, 2, 3), 3, List.of(), Optional.empty());
+        assertThat(orders(crashed).hasLeader()).isFalse();
+        assertThat(orders(crashed).elr()).doesNotContain(3);
 
-        PartitionImage after = orders(reassigned(lost, 1, 2));
+        PartitionImage after = orders(reassigned(crashed, 1, 2));
 
-        assertThat(after.removingReplicas()).containsExactlyInAnyOrder(3, 4);
+        assertThat(after.removingReplicas()).containsExactly(3);
     }
 
     @Test

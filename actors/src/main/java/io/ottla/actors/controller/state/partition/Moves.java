@@ -34,21 +34,27 @@ public final class Moves {
     public static List<Integer> holders(PartitionImage partition) {
         List<Integer> result = new ArrayList<>(original(partition));
         partition.addingReplicas().stream()
-                .filter(id -> partition.isr().contains(id) || partition.elr().contains(id))
+                .filter(id ->
+                        partition.isr().contains(id) || partition.elr().contains(id) || mayBeLastCopy(partition, id))
                 .forEach(result::add);
         return result;
+    }
+
+    /** Without a leader, an election may find the most complete log at any replica that has been in sync. */
+    private static boolean mayBeLastCopy(PartitionImage partition, int id) {
+        return !partition.hasLeader()
+                && (partition.lastKnownLeader() == id || partition.departed().contains(id));
     }
 
     /**
      * Sends a partition to a target, in the place of any reassignment under way. Nobody who holds everything committed is
      * dropped on the way: also a replica that an earlier reassignment was adding stays until the new one is complete.
-     * Without a leader all replicas stay, because an election may find the most complete log at any of them.
      */
     public static PartitionDraft begin(PartitionDraft draft, PartitionImage partition, List<Integer> target) {
         List<Integer> present = holders(partition);
         List<Integer> adding = new ArrayList<>(target);
         adding.removeAll(present);
-        List<Integer> removing = new ArrayList<>(partition.hasLeader() ? present : partition.replicas());
+        List<Integer> removing = new ArrayList<>(present);
         removing.removeAll(target);
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
