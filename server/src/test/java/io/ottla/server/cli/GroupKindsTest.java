@@ -48,8 +48,13 @@ class GroupKindsTest {
     static void start() {
         node = Node.start(NodeOptions.dev(folder.resolve("node"))
                 .onFreePorts()
-                .withSettings(
-                        Map.of("offsets.topic.num.partitions", "1", "group.streams.initial.rebalance.delay.ms", "0")));
+                .withSettings(Map.of(
+                        "offsets.topic.num.partitions",
+                        "1",
+                        "group.streams.initial.rebalance.delay.ms",
+                        "0",
+                        "group.share.max.record.lock.duration.ms",
+                        "3600000")));
         clients = ClusterClients.anonymous(node.kafka().toString());
         admin = clients.admin("test", Duration.ofSeconds(60));
     }
@@ -71,7 +76,7 @@ class GroupKindsTest {
         assertThat(
                         run(
                                 0,
-                                "setting set --group workers share.auto.offset.reset=earliest share.record.lock.duration.ms=60s errors.deadletterqueue.topic.name=dlq.jobs"))
+                                "setting set --group workers share.auto.offset.reset=earliest share.record.lock.duration.ms=1h errors.deadletterqueue.topic.name=dlq.jobs"))
                 .contains("dlq.jobs does not exist");
         List<String> receipts = lease("workers", "jobs", 3);
         say("workers", receipts.get(1), "accept");
