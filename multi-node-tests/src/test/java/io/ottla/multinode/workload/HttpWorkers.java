@@ -69,7 +69,13 @@ final class HttpWorkers {
 
     /** The jobs of one long poll; none if it fails. */
     List<JsonNode> lease(int most, Duration lease) throws InterruptedException {
+        return lease(most, lease, TIMEOUT);
+    }
+
+    /** A call that is given up after {@code patience} may have taken jobs, which then wait until their lease ends. */
+    List<JsonNode> lease(int most, Duration lease, Duration patience) throws InterruptedException {
         JsonNode answer = call(to(records + "timeout_ms=500&max_records=" + most + "&lease_ms=" + lease.toMillis())
+                .timeout(patience)
                 .build());
         return StreamSupport.stream(answer.path("data").spliterator(), false).toList();
     }

@@ -111,7 +111,8 @@ public final class QueueWorkload implements Load {
         running.add(repeat(() -> http.lease(1, SHORT_LEASE).forEach(this::begin)));
         running.add(repeat(() -> http.hang(SHORT_LEASE, this::begin)));
         await("three long jobs").atMost(ClusterOfProcesses.WITHIN).until(() -> {
-            http.lease(3 - longJobs.size(), LONG_LEASE).forEach(job -> longJobs.put(begin(job), job));
+            http.lease(3 - longJobs.size(), LONG_LEASE, ClusterOfProcesses.WITHIN)
+                    .forEach(job -> longJobs.put(begin(job), job));
             return longJobs.size() == 3;
         });
     }
