@@ -17,6 +17,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.internals.BufferSupplier;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,8 +45,15 @@ class ExpandingBatchesTest extends LogFixture {
         }
     }
 
+    /** Hashing such a key takes minutes. */
+    @Test
+    @Tag("long")
+    void aCompactedTopicTakesAKeyOfAnySize() throws IOException {
+        aCompactedTopicTakesThemAndKeepsTheLastRecordOfTheKey(Shape.ONE_KEY);
+    }
+
     @ParameterizedTest
-    @EnumSource(Shape.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ONE_KEY")
     void aCompactedTopicTakesThemAndKeepsTheLastRecordOfTheKey(Shape shape) throws IOException {
         log.updateConfig(
                 CompactionRig.COMPACTED.toBuilder().segmentBytes(1 << 20).build());
