@@ -2,6 +2,7 @@ package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.FaultyDisk;
 import io.ottla.multinode.harness.JavaClients;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.awaitility.Awaitility;
 
 /** Machines lose power, and with it what their nodes have not fsynced. */
 final class PowerActs {
@@ -57,9 +59,13 @@ final class PowerActs {
     /** Waits until every node has the change. */
     private static void setFlush(Scene scene, AlterConfigOp.OpType change) {
         try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
-            JavaClients.get(admin.incrementalAlterConfigs(
-                            Map.of(ALL_BROKERS, List.of(new AlterConfigOp(new ConfigEntry(FLUSH, "1"), change))))
-                    .all());
+            // After a start of all nodes on a busy machine, the controller may change more than once.
+            Awaitility.await("the change of " + FLUSH)
+                    .atMost(ClusterOfProcesses.WITHIN)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> JavaClients.get(admin.incrementalAlterConfigs(Map.of(
+                                    ALL_BROKERS, List.of(new AlterConfigOp(new ConfigEntry(FLUSH, "1"), change))))
+                            .all()));
             List<ConfigResource> brokers = scene.nodes().stream()
                     .map(node -> new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node)))
                     .toList();
