@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -410,11 +411,26 @@ final class LogLoader {
         long start = Math.max(checkpointedStart, first);
         return new LoadedLog(
                 log.segments(),
-                fromStart(log.epochs(), start),
+                fromStart(withEarlierEpochs(log, start), start),
                 log.producers(),
                 start,
                 log.endOffset(),
                 log.forcedTo());
+    }
+
+    /** A crash may bring deleted records back, whose epochs the checkpoint has dropped. Damage ends the search, and a check finds it. */
+    private LeaderEpochs withEarlierEpochs(LoadedLog log, long start) throws IOException {
+        LeaderEpochs known = log.epochs();
+        if (known.size() == 0 || known.start(0) <= start || config.tier().enabled()) {
+            return known;
+        }
+        SegmentList segments = log.segments();
+        LeaderEpochs found = LeaderEpochs.EMPTY;
+        for (int index = segments.floorIndex(start); index <= segments.floorIndex(known.start(0) - 1); index++) {
+            found = SegmentRecovery.addEpochsBelow(segments.get(index).view(), found, known.start(0), known.epoch(0));
+        }
+        return LeaderEpochs.of(
+                Stream.concat(found.starts().stream(), known.starts().stream()).toList());
     }
 
     private void delete(Segment segment) throws IOException {

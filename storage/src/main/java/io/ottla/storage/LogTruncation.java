@@ -116,8 +116,8 @@ final class LogTruncation {
         }
         // They tell of producers and transactions of which nothing is left here.
         log.replay.deleteSnapshotsAfter(-1);
-        if (log.config.tier().enabled()) {
-            // They would pass for the epochs of the records in the store.
+        if (left.isEmpty() || log.config.tier().enabled()) {
+            // They would pass for the epochs of the records that were skipped, or that are in the store.
             log.replaceEpochs(LeaderEpochs.EMPTY);
         }
         log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
@@ -216,8 +216,8 @@ final class LogTruncation {
         log.flush.cut().begin();
         log.endOffset = newEnd;
         log.sealed.truncated(intactEnd, left);
-        log.highWatermark = Math.min(log.highWatermark, newEnd);
         log.startOffset = Math.min(log.startOffset, newEnd);
+        log.highWatermark = Math.max(log.startOffset, Math.min(log.highWatermark, newEnd));
         log.changeEpochs(log.epochs().truncateFromEnd(newEnd));
         log.flush.truncated(intactEnd, cutSegment);
         log.publish(sealed, active);

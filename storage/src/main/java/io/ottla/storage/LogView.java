@@ -447,4 +447,15 @@ public final class LogView {
                 ? new EpochEndOffset(latestEpoch().orElse(epoch), logEndOffset())
                 : end;
     }
+
+    /**
+     * Like {@link #endOffsetAsLeader}, for a follower, whose tail may be uncommitted. A copy that began within a compaction gap knows its
+     * first epoch only from the end of that gap. It cannot confirm what the follower has of an older epoch there.
+     */
+    public EpochEndOffset endOffsetForFollower(int epoch, int leaderEpoch) {
+        boolean isOlderThanAll = epoch >= 0 && epochs.size() > 0 && epoch < epochs.epoch(0);
+        return isOlderThanAll && localStartOffset > 0
+                ? new EpochEndOffset(epoch, Math.min(epochs.start(0), localStartOffset))
+                : endOffsetAsLeader(epoch, leaderEpoch);
+    }
 }

@@ -131,6 +131,24 @@ final class SegmentRecovery {
         }
     }
 
+    /** As {@link #addEpochs}, up to this offset, a batch above this epoch, or damage. */
+    static LeaderEpochs addEpochsBelow(SegmentView segment, LeaderEpochs before, long offset, int highestEpoch)
+            throws IOException {
+        LeaderEpochs epochs = before;
+        OpenFile file = segment.acquire();
+        try {
+            BatchCursor cursor = new BatchCursor(file.channel(), 0, segment.size(), BatchCursor.SCAN_WINDOW);
+            while (cursor.next() && cursor.baseOffset() < offset && cursor.leaderEpoch() <= highestEpoch) {
+                epochs = addIfNewer(epochs, cursor.leaderEpoch(), cursor.baseOffset());
+            }
+            return epochs;
+        } catch (ReadFailedException unreadable) {
+            return epochs;
+        } finally {
+            file.release();
+        }
+    }
+
     static LeaderEpochs addIfNewer(LeaderEpochs epochs, int epoch, long baseOffset) {
         return epoch > epochs.latest().orElse(-1) ? epochs.assign(epoch, baseOffset) : epochs;
     }

@@ -66,7 +66,6 @@ final class SegmentRewrite {
         Segment out = Segment.createBeside(context.handles(), directory, first.baseOffset(), suffix, writtenMs);
         boolean done = false;
         try {
-            filter.beginSegment();
             for (SegmentView segment : group) {
                 boolean lastSegment = segment == group.get(group.size() - 1);
                 scan.scan(segment, segment.baseOffset(), (bytes, batch, isLast) -> {

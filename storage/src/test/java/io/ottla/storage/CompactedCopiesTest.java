@@ -25,9 +25,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +74,62 @@ class CompactedCopiesTest {
     @Test
     void whileAReplicaIsAwayACopyLearnsWhereEachEpochBegins() {
         long start = original.view().logEndOffset();
+        compactAllOfEpochTwoButItsEnd();
+        assertThat(records(original.view())).noneMatch(kept -> kept.offset() == start);
+
+        PartitionLog copy = Fixture.newLog(SMALL);
+        copyAsFollower(copy, Integer.MAX_VALUE);
+
+        assertThat(copy.view().endOffsetForEpoch(1)).isEqualTo(new EpochEndOffset(1, start));
+    }
+
+    @Test
+    void aCopyThatBeginsWithinAGapConfirmsNoFollowersTailOfAnOlderEpoch() {
+        long start = original.view().logEndOffset() + 2;
+        compactAllOfEpochTwoButItsEnd();
+        original.advanceLogStart(start);
+        PartitionLog copy = Fixture.newLog(SMALL);
+        copy.truncateFullyAndStartAt(start);
+
+        copyAsFollower(copy, Integer.MAX_VALUE);
+
+        long firstBatch = CompactionRig.batches(copy.view()).get(0).baseOffset();
+        assertThat(firstBatch).isGreaterThan(start + 1);
+        assertThat(copy.view().endOffsetForFollower(1, 3)).isEqualTo(new EpochEndOffset(1, start));
+        assertThat(copy.view().endOffsetAsLeader(1, 3))
+                .as("consumers and links have only committed records")
+                .isEqualTo(new EpochEndOffset(1, firstBatch));
+    }
+
+    @Test
+    void aLogThatBeginsAnewKnowsNoEpochOfWhatItSkipped() {
+        long start = original.view().logEndOffset() + 5;
+
+        original.truncateFullyAndStartAt(start);
+
+        assertThat(original.view().epochStarts()).isEmpty();
+        assertThat(original.view().highWatermark()).isEqualTo(start);
+    }
+
+    @Test
+    void recordsThatACrashBringsBackHaveTheirEpochs() {
+        InMemoryDisk disk = new InMemoryDisk();
+        PartitionLog log = Fixture.open(Fixture.directory(disk), SMALL);
+        for (int epoch = 1; epoch <= 4; epoch++) {
+            log.startLeaderEpoch(epoch);
+            log.appendAsLeader(Fixture.batch("a", "b"), AppendContext.client(epoch, NOW));
+            log.updateHighWatermark(Long.MAX_VALUE);
+            log.advanceLogStart(2L * epoch - 1);
+        }
+        disk.processGone();
+
+        LogView after = Fixture.open(Fixture.directory(disk), SMALL).view();
+
+        assertThat(after.logStartOffset()).isZero();
+        assertThat(after.epochStarts()).extracting(EpochStart::offset).containsExactly(0L, 2L, 4L, 6L);
+    }
+
+    private void compactAllOfEpochTwoButItsEnd() {
         original.startLeaderEpoch(2);
         for (int batch = 0; batch < 50; batch++) {
             original.appendAsLeader(
@@ -85,20 +139,6 @@ class CompactedCopiesTest {
         LogCompaction compaction = original.startCompaction(NOW);
         compaction.keepDeletions();
         compaction.run(CompactionOptions.DEFAULT, moved -> {}, CompactionRig.ownerOf(original));
-        assertThat(records(original.view())).noneMatch(kept -> kept.offset() == start);
-
-        PartitionLog copy = Fixture.newLog(SMALL);
-        copyAsFollower(copy, Integer.MAX_VALUE);
-
-        assertThat(copy.view().endOffsetForEpoch(1)).isEqualTo(new EpochEndOffset(1, start));
-        LogView view = original.view();
-        assertThat(CompactionRig.batches(view))
-                .as("a batch at each offset where retention may let the log start")
-                .extracting(RecordBatch::baseOffset)
-                .containsAll(IntStream.range(0, view.segmentCount())
-                        .mapToObj(index -> view.segment(index).baseOffset())
-                        .filter(base -> base >= start)
-                        .toList());
     }
 
     @Test

@@ -173,14 +173,17 @@ final class LogReader {
     }
 
     /** KIP-595: a reader whose last record is of another history is told, in {@code data}, where the two part. */
-    private static Errors compareHistory(
+    private Errors compareHistory(
             PartitionHandle handle, FetchPosition position, LogView log, FetchResponseData.PartitionData data) {
         int lastEpoch = position.lastFetchedEpoch();
         if (lastEpoch < 0) {
             return Errors.NONE;
         }
         PartitionView leading = handle.leadingView();
-        EpochEndOffset end = log.endOffsetAsLeader(lastEpoch, leading == null ? -1 : leading.leaderEpoch());
+        int leaderEpoch = leading == null ? -1 : leading.leaderEpoch();
+        EpochEndOffset end = forFollowers
+                ? log.endOffsetForFollower(lastEpoch, leaderEpoch)
+                : log.endOffsetAsLeader(lastEpoch, leaderEpoch);
         if (end.epoch() < 0) {
             return Errors.OFFSET_OUT_OF_RANGE;
         }
@@ -190,7 +193,7 @@ final class LogReader {
         return Errors.NONE;
     }
 
-    /** Whether the reader's last record is in this log, and the next may be. */
+    /** Whether a follower's last record is in this log, and the next may be. */
     static boolean agrees(FetchPosition position, LogView log) {
         int lastEpoch = position.lastFetchedEpoch();
         if (position.offset() < log.localStartOffset() || position.offset() > log.logEndOffset()) {
@@ -199,7 +202,7 @@ final class LogReader {
         if (lastEpoch < 0) {
             return true;
         }
-        EpochEndOffset end = log.endOffsetForEpoch(lastEpoch);
+        EpochEndOffset end = log.endOffsetForFollower(lastEpoch, -1);
         return end.epoch() == lastEpoch && end.endOffset() >= position.offset();
     }
 

@@ -51,11 +51,6 @@ public final class CompactionFilter {
         this.producers = producers;
     }
 
-    /** The next batch begins a new segment. It counts as the first of its epoch, because retention may delete those before it. */
-    public void beginSegment() {
-        epoch = RecordBatch.NO_PARTITION_LEADER_EPOCH;
-    }
-
     /** Says whether the batch that comes next is the last of its segment. */
     public void nextIsLastOfSegment(boolean isLast) {
         lastOfSegment = isLast;
