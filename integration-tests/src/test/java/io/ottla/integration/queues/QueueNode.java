@@ -13,6 +13,9 @@ abstract class QueueNode {
     static void start(OttlaCluster.Builder node) {
         cluster = node.set("auto.create.topics.enable", "false")
                 .set("group.share.min.record.lock.duration.ms", "1000")
+                // Raw workers repeat no request, and a busy machine may take more than 5 s for a coordinator's write.
+                .set("offsets.commit.timeout.ms", "60000")
+                .set("share.coordinator.write.timeout.ms", "60000")
                 .start();
         admin = Admin.create(Map.<String, Object>of("bootstrap.servers", cluster.bootstrapServers()));
     }
