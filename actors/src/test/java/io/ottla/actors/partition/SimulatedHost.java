@@ -118,6 +118,13 @@ public final class SimulatedHost implements ReplicaHost {
         }
     }
 
+    /** Carries out this command and all before it. For a step of the simulation that is not within the replica. */
+    public void tellAtOnce(Partition.Command command) {
+        mailbox.add(command);
+        busy = true;
+        drain();
+    }
+
     private void deliver(Partition.Command command) {
         mailbox.add(command);
         if (!busy) {

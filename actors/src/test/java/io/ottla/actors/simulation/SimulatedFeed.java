@@ -166,7 +166,7 @@ public final class SimulatedFeed implements LeaderFeed {
     private Partition.FromLeader read(LogView log, FetchFrom from) {
         long offset = from.offset();
         boolean compares = from.lastEpoch() >= 0;
-        EpochEndOffset end = log.endOffsetAsLeader(from.lastEpoch(), leaderEpoch);
+        EpochEndOffset end = log.endOffsetForFollower(from.lastEpoch(), leaderEpoch);
         if (compares && end.epoch() >= 0 && (end.epoch() < from.lastEpoch() || end.endOffset() < offset)) {
             return answer(log, Errors.NONE, link.heard(end), MemoryRecords.EMPTY);
         } else if ((compares && end.epoch() < 0) || offset < log.logStartOffset() || offset > log.logEndOffset()) {

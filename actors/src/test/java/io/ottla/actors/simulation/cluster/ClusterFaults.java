@@ -1,15 +1,21 @@
 package io.ottla.actors.simulation.cluster;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** What goes wrong: crashes, stops, cuts, full disks, controllers that move, brokers that are fenced for nothing; and what operators do meanwhile. */
 final class ClusterFaults {
     private static final long TIME_TO_LEAVE_MS = 300;
+    private static final Set<Integer> KINDS_THAT_MEND = Set.of(4, 5, 9, 12);
+    private static final int PREFERRED_ELECTION = 19;
 
     private final SimulatedWorld world;
     private final long untilMs;
-    private final boolean operator;
+    private final List<Integer> kinds = new ArrayList<>();
 
     /**
      * Faults up to this moment.
@@ -18,8 +24,13 @@ final class ClusterFaults {
      */
     ClusterFaults(SimulatedWorld world, long untilMs, boolean operator) {
         this.world = world;
-        this.operator = operator;
         this.untilMs = untilMs;
+        IntStream.range(0, operator ? 19 : 17).forEach(kinds::add);
+        if (world.removesRecords) {
+            // New copies that get the lead need a cluster that works, so each seed leaves half of the faults out.
+            kinds.removeIf(kind -> !KINDS_THAT_MEND.contains(kind) && world.random.nextBoolean());
+            kinds.addAll(List.of(17, 17, 17, PREFERRED_ELECTION, PREFERRED_ELECTION));
+        }
     }
 
     /** One fault now, and others later. */
@@ -28,8 +39,8 @@ final class ClusterFaults {
             return;
         }
         world.time.after(20L + world.random.nextInt(400), this::next);
-        SimulatedNode node = world.anyNode();
-        int kind = world.random.nextInt(operator ? 19 : 17);
+        SimulatedNode node = victim();
+        int kind = kinds.get(world.random.nextInt(kinds.size()));
         world.trace.tell(() -> "fault " + kind + " at node " + node.id());
         switch (kind) {
             case 0, 1, 2 -> crash(node, losesPower(kind) ? SimulatedNode::losePower : SimulatedNode::kill);
@@ -49,8 +60,15 @@ final class ClusterFaults {
             case 14 -> world.controller.fence(node.id(), world.time.nowMs());
             case 15 -> leave(node);
             case 16 -> refuseWrites(node);
+            case PREFERRED_ELECTION -> world.operator.electPreferred();
             default -> world.operator.act(node);
         }
+    }
+
+    /** Only a leader is left with a tail that the others lack. */
+    private SimulatedNode victim() {
+        int leader = world.removesRecords && world.random.nextBoolean() ? new SimulatedCluster(world).leaderOf(0) : 0;
+        return leader == 0 ? world.anyNode() : world.node(leader);
     }
 
     /** Where acknowledgements wait for disks, nothing less is worth trying. */

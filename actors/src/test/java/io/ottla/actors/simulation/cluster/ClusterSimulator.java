@@ -29,7 +29,7 @@ public final class ClusterSimulator {
 
     /** Runs a seed; returns how many records were acknowledged. */
     static int run(long seed, Set<Rule> broken) {
-        return run(seed, broken, new PlainProducers());
+        return run(seed, broken, broken.contains(Rule.KEEP_DELETIONS) ? new TableWriters() : new PlainProducers());
     }
 
     /** Runs a seed in which no rule of the cluster is broken, with a workload of its own. */
@@ -37,7 +37,7 @@ public final class ClusterSimulator {
         run(seed, Set.of(), workload);
     }
 
-    private static int run(long seed, Set<Rule> broken, Workload workload) {
+    static int run(long seed, Set<Rule> broken, Workload workload) {
         try {
             return new ClusterSimulator(seed, broken, workload).run();
         } catch (RuntimeException | AssertionError e) {
@@ -80,7 +80,7 @@ public final class ClusterSimulator {
         until(LEADERS_THERE_MS);
         Wholeness wholeness = new Wholeness(world);
         wholeness.checkLeaders();
-        until(END_MS);
+        until(world.removesRecords ? LEADERS_THERE_MS + MOMENT_MS : END_MS);
         while (!wholeness.isWhole() && world.time.step(END_MS + MOMENT_MS)) {
             // Each step checks what it changes.
         }

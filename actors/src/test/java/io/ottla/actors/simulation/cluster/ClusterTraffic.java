@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /** What nodes and controller say to each other. */
 final class ClusterTraffic {
-    private static final long TICK_MS = 20;
+    static final long TICK_MS = 20;
     private static final long CONTROLLER_TICK_MS = 50;
 
     private static final int LATE_METADATA_MS = 150;

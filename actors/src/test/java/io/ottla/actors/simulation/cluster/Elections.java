@@ -14,6 +14,9 @@ record Elections(SimulatedWorld world) {
         if (last == PartitionImage.NO_LEADER || !isThere(last, image) || !isThere(after.leader(), image)) {
             return complete;
         }
+        if (after.replicas().stream().anyMatch(id -> log(id, partition).isUnread())) {
+            return complete;
+        }
         if (!elected.contains(log(last, partition))) {
             throw violation(after, "records of the last known leader " + last);
         }
@@ -41,7 +44,7 @@ record Elections(SimulatedWorld world) {
     }
 
     private SeenLog log(int id, int partition) {
-        return world.node(id).logs().getOrDefault(partition, new SeenLog());
+        return world.node(id).logs().getOrDefault(partition, new SeenLog(false));
     }
 
     private static Invariants.Violation violation(PartitionImage after, String lacks) {

@@ -10,14 +10,18 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.Replication;
 import io.ottla.actors.partition.SimulatedHost;
 import io.ottla.actors.partition.state.IsrChange;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.SimulatedFeed;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
@@ -55,7 +59,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         this.process = node.incarnation();
         this.log = node.log(id.partition());
         this.link = new ReplicaLink(world, node, id.partition());
-        this.checks = new ReplicaChecks(world.invariants, node.id(), id.partition(), log, node.disk());
+        this.checks = new ReplicaChecks(world, node.id(), id.partition(), log, node.disk());
         this.minInSync = minInSync;
         this.settings = world.rules.settings(minInSync, false);
         checks.configured(minInSync);
@@ -125,6 +129,18 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         if (told != null && told.leader() == node.id()) {
             host.tell(new Partition.Lead(told, mirror));
         }
+    }
+
+    /** The answer to a command, for which the caller's thread waits. */
+    <T> T ask(Function<Reply<T>, Partition.Command> command) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        host.tellAtOnce(command.apply(answer::complete));
+        return Objects.requireNonNull(answer.getNow(null), "the replica has not answered");
+    }
+
+    boolean isOpen() {
+        return handle().view() != null
+                && node.replica(handle().id().partition()).orElse(null) == this;
     }
 
     void stop() {

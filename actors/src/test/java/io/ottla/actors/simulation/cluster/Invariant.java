@@ -10,6 +10,8 @@ enum Invariant {
     COMMITTED_IS_KEPT,
     /** R1, M8: whoever is in sync or eligible has everything that a producer was told is stored. */
     ACKNOWLEDGED_IS_KEPT,
+    /** R11, R12: whoever is in sync or eligible has the last committed record of each key, and no deleted key. No log starts too late. */
+    TABLE_IS_KEPT,
     /** R1: no replica cuts its log below its own watermark. */
     NOTHING_COMMITTED_IS_CUT,
     /** R12: after an election that has lost committed records, a replica that cuts them keeps them in a stray log. */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -41,6 +42,7 @@ final class Invariants {
     private final Map<Integer, List<Acknowledged>> acknowledged = new HashMap<>();
     private final Map<SeenLog, Compared> compared = new HashMap<>();
     private final Map<UUID, Known> known = new HashMap<>();
+    private final Map<Integer, Long> purgedBelow = new HashMap<>();
     private final Set<Integer> excused = new HashSet<>();
     private final MetadataInvariants metadata;
     private final Trace trace;
@@ -165,7 +167,10 @@ final class Invariants {
         }
         List<Acknowledged> answers = acknowledged.getOrDefault(partition, List.of());
         for (Acknowledged answer : answers.subList(before.acknowledged(), answers.size())) {
-            if (answer.offset() >= log.endOffset() || log.at(answer.offset()).value() != answer.value()) {
+            if (answer.offset() >= log.endOffset()
+                    || log.find(answer.offset())
+                            .filter(entry -> entry.value() != answer.value())
+                            .isPresent()) {
                 throw new Violation(
                         Invariant.ACKNOWLEDGED_IS_KEPT, lacks(partition, node, log, "record " + answer.value()));
             }
@@ -173,21 +178,62 @@ final class Invariants {
         List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
         for (long offset = before.shown(); offset < all.size(); offset++) {
             SeenLog.Entry entry = all.get((int) offset);
-            if (entry != null && (offset >= log.endOffset() || !log.at(offset).equals(entry))) {
+            if (entry != null && !log.agrees(offset, entry)) {
                 throw new Violation(
                         Invariant.COMMITTED_IS_KEPT, lacks(partition, node, log, entry + " at offset " + offset));
+            }
+        }
+        for (long offset = Math.max(before.shown(), log.startOffset()); offset < all.size(); offset++) {
+            if (log.find(offset).isEmpty() && !mayBeCompacted(partition, offset, log)) {
+                throw new Violation(
+                        Invariant.TABLE_IS_KEPT,
+                        lacks(
+                                partition,
+                                node,
+                                log,
+                                "the last record of a key, " + all.get((int) offset) + " at offset " + offset));
             }
         }
         compared.put(log, new Compared(log.cuts(), all.size(), answers.size()));
     }
 
+    /** A later record has replaced this one, or it is a tombstone and the log has nothing that it deletes. */
+    boolean mayBeCompacted(int partition, long offset, SeenLog log) {
+        List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+        long value = Objects.requireNonNull(all.get((int) offset)).value();
+        int key = Table.keyOf(value);
+        return all.subList((int) offset + 1, all.size()).stream()
+                        .anyMatch(later -> later != null && Table.keyOf(later.value()) == key)
+                || (Table.deletes(value)
+                        && !Table.of(log, log.startOffset(), offset).containsKey(key));
+    }
+
+    /** A client has asked to delete the records below this offset. */
+    void purged(int partition, long offset) {
+        purgedBelow.merge(partition, offset, Math::max);
+    }
+
+    /** {@link Invariant#TABLE_IS_KEPT}: a log starts here now. Retention may delete the records with a value below {@code expiredBelow}. */
+    void starts(int partition, int node, long offset, long expiredBelow) {
+        List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
+        if (excused.contains(partition) || offset <= purgedBelow.getOrDefault(partition, 0L)) {
+            return;
+        }
+        if (offset > all.size()
+                || Objects.requireNonNull(all.get((int) offset - 1)).value() >= expiredBelow) {
+            throw new Violation(
+                    Invariant.TABLE_IS_KEPT,
+                    "node " + node + " deletes partition " + partition + " up to offset " + offset);
+        }
+    }
+
     /** Whether this log has everything that was ever below a watermark. */
     boolean isComplete(int partition, SeenLog log) {
         List<SeenLog.@Nullable Entry> all = shown.getOrDefault(partition, List.of());
-        return all.size() <= log.endOffset()
+        return !log.isUnread()
+                && all.size() <= log.endOffset()
                 && IntStream.range(0, all.size())
-                        .allMatch(offset ->
-                                all.get(offset) == null || log.at(offset).equals(all.get(offset)));
+                        .allMatch(offset -> all.get(offset) == null || log.agrees(offset, all.get(offset)));
     }
 
     private static String lacks(int partition, int node, SeenLog log, String what) {

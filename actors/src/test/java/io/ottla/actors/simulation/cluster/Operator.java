@@ -79,6 +79,14 @@ final class Operator {
         ask(new Controller.ShutDownBroker(node.id(), node.incarnation(), nobody()));
     }
 
+    /** Gives a partition's lead to its first replica. */
+    void electPreferred() {
+        if (world.hasController()) {
+            var partition = new Controller.PartitionName(SimulatedWorld.TOPIC, world.random.nextInt(world.partitions));
+            ask(new Controller.ElectLeaders(Controller.Election.PREFERRED, List.of(partition), nobody()));
+        }
+    }
+
     /** Accepts that records are lost. */
     void electAnybody(int partition) {
         world.invariants.excuse(partition);

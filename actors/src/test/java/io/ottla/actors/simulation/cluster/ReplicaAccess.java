@@ -9,6 +9,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.producer.ProducerStateSummary;
+import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
@@ -114,6 +115,26 @@ public final class ReplicaAccess {
         if (mustFail) {
             throw new Invariants.Violation(
                     Invariant.REFUSED_IS_NOT_WRITTEN, "node " + node() + " accepts a batch of the past epoch " + epoch);
+        }
+    }
+
+    long wallMs() {
+        return world.wallMs();
+    }
+
+    /** Asks for DeleteRecords, if the topic allows it. */
+    void deleteBefore(long offset) {
+        if (world.rules.logs().isDeleted()) {
+            world.trace.tell(() -> "node " + node() + " is asked to purge " + partition() + " before " + offset);
+            world.invariants.purged(partition(), offset);
+            replica.handle().tell(new Partition.DeleteRecords(offset, Duration.ofSeconds(1), answer -> {}));
+        }
+    }
+
+    /** Has the node's cleaner look at the log. */
+    void compact() {
+        if (world.rules.logs().isCompacted()) {
+            new SimulatedCleaner(world, replica).begin();
         }
     }
 

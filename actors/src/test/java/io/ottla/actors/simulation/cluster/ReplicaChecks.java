@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the {@link Invariant}s of one replica after each command, by what it was told and what it shows. */
 final class ReplicaChecks {
+    private final SimulatedWorld world;
     private final Invariants invariants;
     private final int node;
     private final int partition;
@@ -22,9 +23,10 @@ final class ReplicaChecks {
     private boolean handsOver;
     private long shownTo;
 
-    ReplicaChecks(Invariants invariants, int node, int partition, SeenLog log, InMemoryDisk disk) {
+    ReplicaChecks(SimulatedWorld world, int node, int partition, SeenLog log, InMemoryDisk disk) {
         this.disk = disk;
-        this.invariants = invariants;
+        this.world = world;
+        this.invariants = world.invariants;
         this.node = node;
         this.partition = partition;
         this.log = log;
@@ -51,14 +53,23 @@ final class ReplicaChecks {
 
     /** The replica has taken a command. {@code before} is null if that has opened its log. */
     void after(Partition.Command command, @Nullable PartitionView before, PartitionView now) {
-        if (before == null || before.log().truncations() != now.log().truncations()) {
-            if (before != null) {
-                checkCut(now.log().logEndOffset(), before.log().highWatermark());
-            }
+        boolean wasCut =
+                before != null && before.log().truncations() != now.log().truncations();
+        if (before == null || wasCut || command instanceof Partition.Lead || command instanceof Partition.Follow) {
+            LogView view = now.log();
+            world.trace.tell(() -> "node " + node + (wasCut ? " has cut" : " has") + " partition " + partition + ": "
+                    + view.logStartOffset() + " to " + view.logEndOffset() + ", watermark " + view.highWatermark()
+                    + ", " + view.epochStarts());
+        }
+        if (wasCut && !isCopiedAgain(now.log())) {
+            checkCut(now.log().logEndOffset(), before.log().highWatermark());
+        }
+        if (before == null || wasCut || command instanceof Partition.FinishCompaction) {
             log.forget();
             shownTo = 0;
         }
         log.readOn(now.log());
+        invariants.starts(partition, node, log.startOffset(), world.expiredBelow());
         boolean elected =
                 now.leads() && (before == null || !before.leads() || before.leaderEpoch() != now.leaderEpoch());
         if (elected) {
@@ -69,18 +80,29 @@ final class ReplicaChecks {
             checkLeader(command, lead, before.log(), now);
         }
         for (; shownTo < now.log().highWatermark(); shownTo++) {
-            invariants.shows(partition, shownTo, log.at(shownTo));
+            log.find(shownTo).ifPresent(entry -> invariants.shows(partition, shownTo, entry));
         }
         if (command instanceof Partition.FromLeader) {
             invariants.holds(partition, node, log);
         }
     }
 
+    /** A compacted log may be given up whole. No election may count on it then, which {@link Invariants#holds} checks. */
+    private boolean isCopiedAgain(LogView now) {
+        return world.rules.logs().isCompacted() && now.logEndOffset() == log.startOffset();
+    }
+
     private void checkCut(long newEnd, long highWatermark) {
-        invariants.cuts(partition, node, newEnd, highWatermark);
         for (long offset = newEnd; offset < log.endOffset(); offset++) {
-            SeenLog.Entry entry = log.at(offset);
-            boolean committed = offset < highWatermark || invariants.wasShown(partition, offset, entry);
+            SeenLog.Entry entry = log.find(offset).orElse(null);
+            if (entry == null) {
+                continue;
+            }
+            invariants.cuts(partition, node, offset, highWatermark);
+            boolean committed = offset < highWatermark
+                    || (invariants.wasShown(partition, offset, entry)
+                            && !(world.rules.logs().isCompacted()
+                                    && invariants.mayBeCompacted(partition, offset, log)));
             if (committed && !SeenLog.isSetAside(disk, partition, offset, entry)) {
                 throw new Invariants.Violation(
                         Invariant.CUT_IS_SET_ASIDE,

@@ -60,7 +60,9 @@ final class ReplicaLink implements SimulatedFeed.Link {
 
     @Override
     public int maxBytes() {
-        return 2_000 + world.random.nextInt(2_000);
+        // The copy of a short log must still take several fetches.
+        int least = world.removesRecords ? 200 : 2_000;
+        return least + world.random.nextInt(least);
     }
 
     @Override

@@ -26,6 +26,8 @@ enum Rule {
     FETCH_ONCE_FORCED(Invariant.ACKNOWLEDGED_IS_KEPT),
     /** R12: a follower knows that an election was unclean, because its own watermark lags. */
     TELL_OF_UNCLEAN_ELECTIONS(Invariant.CUT_IS_SET_ASIDE),
+    /** R11: tombstones stay while a replica is out of sync. */
+    KEEP_DELETIONS(Invariant.TABLE_IS_KEPT),
     /** G1: a coordinator's batch names the leader epoch that it was decided in. */
     NAME_THE_EPOCH(Invariant.REFUSED_IS_NOT_WRITTEN),
     /** R3: a producer that sends batches again numbers them. */

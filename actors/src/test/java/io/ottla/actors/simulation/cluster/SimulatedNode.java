@@ -157,6 +157,7 @@ final class SimulatedNode implements Brokers {
     void start() {
         incarnation = Optional.of(new UUID(random.nextLong(), random.nextLong()));
         paused = false;
+        disk.setTime(world.wallMs());
         directory = LogDirectory.open(disk, LOGS, LogDirectoryOptions.DEFAULT);
         UUID process = incarnation();
         directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaim -> after(process, RECLAIM_MS, reclaim));
@@ -355,6 +356,7 @@ final class SimulatedNode implements Brokers {
 
     /** What {@code MaintenanceSchedule} does, each now and then. */
     void maintain() {
+        disk.setTime(world.wallMs());
         registry.fullDisks().measure(world.time.nowMs());
         if (random.nextInt(7) == 0) {
             tellAll(new Partition.CheckFollowers());
@@ -381,6 +383,6 @@ final class SimulatedNode implements Brokers {
     }
 
     SeenLog log(int partition) {
-        return logs.computeIfAbsent(partition, unused -> new SeenLog());
+        return logs.computeIfAbsent(partition, unused -> new SeenLog(world.removesRecords));
     }
 }

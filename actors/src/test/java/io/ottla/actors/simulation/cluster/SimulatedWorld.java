@@ -19,6 +19,7 @@ final class SimulatedWorld {
     final SimulatedTime time = new SimulatedTime();
     final SimulatedNetwork network;
     final int partitions;
+    final boolean removesRecords;
     final Trace trace = new Trace(time);
     final Invariants invariants = new Invariants(trace);
     final SimulatedController controller;
@@ -37,10 +38,15 @@ final class SimulatedWorld {
      */
     SimulatedWorld(long seed, Set<Rule> broken, Workload workload) {
         this.partitions = workload.partitions();
+        this.removesRecords = workload.removesRecords();
         random = new Random(seed);
         network = new SimulatedNetwork(time, random);
         rules = new SimulationRules(
-                MAX_LAG_MS, random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken), seed / 4 % 2 == 0, broken);
+                MAX_LAG_MS,
+                random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken),
+                seed / 4 % 2 == 0,
+                workload.logs(SimulationRules.FLUSHED_NOW_AND_THEN, random),
+                broken);
         int count = random.nextBoolean() ? 3 : 5;
         nodes = IntStream.rangeClosed(1, count)
                 .mapToObj(id -> new SimulatedNode(id, this))
@@ -62,6 +68,11 @@ final class SimulatedWorld {
 
     long wallMs() {
         return BEGIN_MS + time.nowMs();
+    }
+
+    /** Retention may have deleted the records with a timestamp below this. */
+    long expiredBelow() {
+        return rules.logs().retentionMs() < 0 ? 0 : wallMs() - rules.logs().retentionMs();
     }
 
     SimulatedNode node(int id) {

@@ -11,23 +11,22 @@ import java.util.Set;
  * @param maxLagMs replica.lag.time.max.ms
  * @param forced whether acknowledgements wait for disks (flush.messages=1), so that no failing power takes what they cover
  * @param waitsForAllReplicas whether an election among crashed replicas waits longer than the faults last
+ * @param logs the settings of the topic's logs
  * @param broken the rules that are broken on purpose
  */
-record SimulationRules(long maxLagMs, boolean forced, boolean waitsForAllReplicas, Set<Rule> broken) {
-    private static final LogConfig FLUSHED_NOW_AND_THEN = LogConfig.DEFAULT.toBuilder()
+record SimulationRules(long maxLagMs, boolean forced, boolean waitsForAllReplicas, LogConfig logs, Set<Rule> broken) {
+    static final LogConfig FLUSHED_NOW_AND_THEN = LogConfig.DEFAULT.toBuilder()
             .segmentBytes(8_000)
             .indexIntervalBytes(500)
             .retentionMs(-1)
             .flushMs(1_000)
             .build();
-    private static final LogConfig FORCED =
-            FLUSHED_NOW_AND_THEN.toBuilder().flushMessages(1).build();
 
     /** The settings of a leader or a follower. */
     PartitionActor.Settings settings(int minInSync, boolean leads) {
         boolean waitsForDisk = forced && keeps(leads ? Rule.COUNT_WHAT_THE_DISK_HAS : Rule.FETCH_ONCE_FORCED);
         return new PartitionActor.Settings(
-                waitsForDisk ? FORCED : FLUSHED_NOW_AND_THEN,
+                waitsForDisk ? logs.toBuilder().flushMessages(1).build() : logs,
                 new ReplicationRules(keeps(Rule.STAND_WHILE_TOO_FEW_ARE_IN_SYNC) ? minInSync : 1, maxLagMs));
     }
 

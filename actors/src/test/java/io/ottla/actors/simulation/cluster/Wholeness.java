@@ -83,8 +83,15 @@ final class Wholeness {
                     Invariant.ALL_IS_WELL_AGAIN,
                     "a replica of " + partition + " lags " + (leaders.endOffset() - common));
         }
-        for (long offset = 0; offset < common; offset++) {
-            if (!leaders.at(offset).equals(replica.at(offset))) {
+        long start = Math.max(leaders.startOffset(), replica.startOffset());
+        if (leaders.endOffset() == replica.endOffset()
+                && !Table.of(leaders, start, common).equals(Table.of(replica, start, common))) {
+            throw new Invariants.Violation(
+                    Invariant.TABLE_IS_KEPT, "the replicas of " + partition + " have different tables");
+        }
+        for (long offset = start; offset < common; offset++) {
+            SeenLog.Entry entry = leaders.find(offset).orElse(null);
+            if (entry != null && !replica.agrees(offset, entry)) {
                 throw new Invariants.Violation(
                         Invariant.ALL_IS_WELL_AGAIN, "replicas of " + partition + " differ at offset " + offset);
             }

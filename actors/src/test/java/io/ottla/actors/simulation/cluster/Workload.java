@@ -1,5 +1,8 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.storage.config.LogConfig;
+import java.util.Random;
+
 /** What goes on in a simulated cluster besides its own affairs. */
 public interface Workload {
     /** How many partitions it needs, each of three replicas. */
@@ -12,6 +15,16 @@ public interface Workload {
 
     /** Whether some seeds may have an operator who elects uncleanly at once. Little is promised of their records. */
     default boolean bearsUncleanElections() {
+        return false;
+    }
+
+    /** The settings of its logs, which may differ by seed. */
+    default LogConfig logs(LogConfig usual, Random random) {
+        return usual;
+    }
+
+    /** Whether its logs may lack committed records, as {@link Table} allows. */
+    default boolean removesRecords() {
         return false;
     }
 
