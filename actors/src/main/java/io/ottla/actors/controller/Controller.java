@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -495,10 +496,17 @@ public final class Controller {
      *
      * @param nowMs a clock that never goes back, in milliseconds
      * @param reads the highest level of {@code ottla.version} that each living process reads, by its incarnation
+     * @param starting the processes that answer, and have not opened their logs yet
      */
-    public record Tend(long nowMs, Map<UUID, Integer> reads) implements Command {
+    public record Tend(long nowMs, Map<UUID, Integer> reads, Set<UUID> starting) implements Command {
         public Tend {
             reads = Map.copyOf(reads);
+            starting = Set.copyOf(starting);
+        }
+
+        /** No process is starting. */
+        public Tend(long nowMs, Map<UUID, Integer> reads) {
+            this(nowMs, reads, Set.of());
         }
     }
 }

@@ -64,7 +64,7 @@ public final class BrokerHealth implements HealthCheck {
         }
         if (phase == Phase.STARTING
                 || broker.metadata().image().liveNode(broker.nodeId()).isEmpty()) {
-            return Health.notReady("waiting for the controller");
+            return Health.notReady("opening its logs, or waiting for the controller");
         }
         if (broker.logDirs().allStalled()) {
             return Health.notReady("all log directories are stalled");

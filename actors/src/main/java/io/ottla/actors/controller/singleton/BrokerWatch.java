@@ -30,6 +30,7 @@ import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,6 +69,9 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     /** What the processes cannot do, as of their last answers. */
     private final Map<UUID, StallReport> stalls = new HashMap<>();
+
+    /** The processes whose last answer said that they cannot serve yet. */
+    private final Set<UUID> unready = new HashSet<>();
 
     private MetadataImage image = MetadataImage.EMPTY;
     private long tendAtMs = nowMs() + TEND_EVERY_MS;
@@ -159,6 +163,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                             .toList());
             damage.keySet().retainAll(reads.keySet());
             stalls.keySet().retainAll(reads.keySet());
+            unready.retainAll(reads.keySet());
             clocks.retain(reads.keySet());
         }
         tellBalancer();
@@ -202,7 +207,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
             tendAtMs = now + TEND_EVERY_MS;
             guardian.tell(new KnownStalls(now, timing.stallMs(), stalls, older()));
             guardian.tell(new KnownDamage(damage));
-            guardian.tell(new Controller.Tend(now, reads));
+            guardian.tell(new Controller.Tend(now, reads, starting(now)));
             KnownVotes votes = votes();
             guardian.tell(votes);
             balancer.tell(new BalanceKeeper.Observed(book.answering(now), votes));
@@ -221,6 +226,14 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
                 .map(VoterAt::nodeId)
                 .toList();
         return new KnownVotes(ids, journal.stuckVoters(), journal.mostVoters());
+    }
+
+    private Set<UUID> starting(long now) {
+        return book.answering(now).stream()
+                .flatMap(id -> image.node(id).stream())
+                .map(BrokerImage::incarnation)
+                .filter(unready::contains)
+                .collect(Collectors.toSet());
     }
 
     private Set<UUID> older() {
@@ -290,6 +303,11 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         }
         if (answer.ready() && answer.level() >= ReportedLogs.LEVEL) {
             damage.put(broker.incarnation(), answer.damaged());
+        }
+        if (answer.ready()) {
+            unready.remove(broker.incarnation());
+        } else {
+            unready.add(broker.incarnation());
         }
         answer.stalls()
                 .ifPresentOrElse(

@@ -267,6 +267,7 @@ public final class ControllerDecisions {
 
     private List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
         reads = tend.reads();
+        elections.starting(tend.starting());
         loads.count(image);
 
         List<MetadataEvent> events = new ArrayList<>(firstLevel.tend(image, tend));

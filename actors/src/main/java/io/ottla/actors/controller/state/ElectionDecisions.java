@@ -8,6 +8,7 @@ import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.PartitionDraft;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
+import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
@@ -16,14 +17,22 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides about elections that an operator asks for (KIP-460), or a broker that has reopened a failed log. */
 public final class ElectionDecisions {
     private final PartitionRules defaults;
+    private Set<UUID> starting = Set.of();
 
     ElectionDecisions(PartitionRules defaults) {
         this.defaults = defaults;
+    }
+
+    /** These processes are opening their logs now. */
+    void starting(Set<UUID> processes) {
+        starting = processes;
     }
 
     /** Elects leaders of the partitions that are named. */
@@ -66,6 +75,17 @@ public final class ElectionDecisions {
         PartitionImage partition = found.get();
         if (!isNeeded(kind, partition)) {
             return new PartitionResult(name, Errors.ELECTION_NOT_NEEDED, Errors.ELECTION_NOT_NEEDED.message());
+        }
+        Optional<BrokerImage> awaited = partition.replicas().stream()
+                .flatMap(id -> image.node(id).stream())
+                .filter(node -> node.fenced() && starting.contains(node.incarnation()))
+                .findFirst();
+        if (kind == Election.UNCLEAN && wanted.reopenedBy().isEmpty() && awaited.isPresent()) {
+            return new PartitionResult(
+                    name,
+                    Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    "Node " + awaited.get().id()
+                            + " is opening its logs, and may have the most complete one. Wait until it is ready, or stop it.");
         }
         PartitionDraft draft =
                 new PartitionDraft(topic.get().id(), partition, defaults.of(image, name.topic()), brokers);

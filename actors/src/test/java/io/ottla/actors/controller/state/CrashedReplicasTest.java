@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -229,10 +230,46 @@ class CrashedReplicasTest {
         report(1, log(1_000, 0, 0));
         report(2, log(2_000, 0, 0));
 
-        decide(new Controller.ElectLeaders(
-                Controller.Election.UNCLEAN, List.of(new Controller.PartitionName("orders", 0)), TestRefs.nobody()));
+        electUncleanly();
 
         assertThat(leader()).isEqualTo(2);
+    }
+
+    @ParameterizedTest(name = "it ends in epoch {0}")
+    @ValueSource(ints = {0, 1})
+    void aReplicaThatWasOfflineCountsAgainIfItHasRecordsOfALaterLeader(int epoch) {
+        fence(1);
+        decide(new Controller.ReplicaFailed(3, incarnation(3), topic().id(), 0));
+        fence(2);
+        restart(1, 3);
+        report(1, log(13, 0, 0));
+        report(3, epoch == 0 ? log(5, 0, 0) : log(30, 0, 0, 1, 10));
+
+        electUncleanly();
+
+        assertThat(leader()).isEqualTo(epoch == 0 ? 1 : 3);
+    }
+
+    @Test
+    void anOperatorsElectionIsRefusedWhileAReplicaIsOpeningItsLogs() {
+        fence(2, 1, 3);
+        restart(2);
+        report(2, log(1_000, 0, 0));
+        decide(Clusters.registration(1, UUID.randomUUID(), -1));
+        decide(new Controller.Tend(nowMs, Map.of(), Set.of(incarnation(1))));
+
+        electUncleanly();
+        assertThat(leader()).isEqualTo(NOBODY);
+
+        // The operator has stopped it.
+        pass(0);
+        electUncleanly();
+        assertThat(leader()).isEqualTo(2);
+    }
+
+    private void electUncleanly() {
+        decide(new Controller.ElectLeaders(
+                Controller.Election.UNCLEAN, List.of(new Controller.PartitionName("orders", 0)), TestRefs.nobody()));
     }
 
     @Test

@@ -72,7 +72,10 @@ record LeaderElection(
                 : Optional.empty();
     }
 
-    /** Who lacks a few records comes before whoever may lack all: the others are cut to what the new leader holds. */
+    /**
+     * Who lacks a few records comes before whoever may lack all: the others are cut to what the new leader holds. A replica that was
+     * offline or lost counts again if it has records of a later leader than those have.
+     */
     private Optional<Elected> anybody(IntPredicate active) {
         LogComparison known = logs.get();
         List<Integer> usable = usable(active, known);
@@ -83,7 +86,9 @@ record LeaderElection(
                 usable.isEmpty() ? replicas.stream().filter(active::test).toList() : usable;
         List<Integer> whole =
                 candidates.stream().filter(id -> !incomplete.contains(id)).toList();
-        List<Integer> best = whole.isEmpty() ? candidates : whole;
+        List<Integer> best = candidates.stream()
+                .filter(id -> whole.isEmpty() || whole.contains(id) || known.endsInLaterEpoch(id, whole))
+                .toList();
         return first(List.of(lastKnownLeader), candidates, active)
                 .or(() -> known.likeliest(best))
                 .or(() -> best.stream().findFirst())

@@ -83,6 +83,13 @@ record LogComparison(
                 && (uncleanEpoch == 0 || log.newestEpoch() >= uncleanEpoch || other.lastEpoch() < uncleanEpoch);
     }
 
+    /** Whether this replica and the others have reported, and it has a record of a later epoch than each of them. */
+    boolean endsInLaterEpoch(int id, List<Integer> others) {
+        return logs.containsKey(id)
+                && others.stream()
+                        .allMatch(other -> logs.containsKey(other) && log(other).lastEpoch() < log(id).lastEpoch());
+    }
+
     /** The candidate most likely to hold all committed records; empty unless all have reported. */
     Optional<Integer> likeliest(List<Integer> candidates) {
         return logs.keySet().containsAll(candidates) ? candidates.stream().min(likeliestFirst()) : Optional.empty();
