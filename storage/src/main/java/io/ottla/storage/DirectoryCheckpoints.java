@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -29,6 +31,13 @@ public final class DirectoryCheckpoints {
     private final Map<TopicPartition, Long> cleaned;
     // Whether the file of the cleaner differs from what is known here.
     private boolean cleanedUnwritten;
+
+    /** Has at most one entry for each thread that flushes. */
+    private final Queue<Raised> raised = new ConcurrentLinkedQueue<>();
+
+    private boolean startsUnwritten;
+
+    private record Raised(LogState log, long offset) {}
 
     private DirectoryCheckpoints(Disk disk, Path directory) throws IOException {
         recoveryPointFile = new OffsetCheckpointFile(disk, directory, RECOVERY_POINTS);
@@ -56,24 +65,54 @@ public final class DirectoryCheckpoints {
         writeFiles();
     }
 
-    /** Makes a new start of the log durable, unless the log has left the directory or was cut below it meanwhile. */
-    synchronized void raiseLogStart(LogState log, long offset) throws IOException {
-        LogView view = log.view();
-        if (!view.segment(view.segmentCount() - 1).segment().log().isGone()) {
-            raiseLogStart(log.partition, Math.min(offset, view.localStartOffset()));
+    /**
+     * Makes a new start of the log durable, unless the log has left the directory or was cut below it meanwhile. The callers that
+     * wait for the file together share one write.
+     */
+    void raiseLogStart(LogState log, long offset) throws IOException {
+        raised.add(new Raised(log, offset));
+        synchronized (this) {
+            for (Raised next = raised.poll(); next != null; next = raised.poll()) {
+                LogView view = next.log().view();
+                if (!view.segment(view.segmentCount() - 1).segment().log().isGone()) {
+                    logStarts.merge(next.log().partition, Math.min(next.offset(), view.localStartOffset()), Math::max);
+                    startsUnwritten = true;
+                }
+            }
+            if (startsUnwritten) {
+                writeLogStarts();
+            }
         }
     }
 
-    /** On return the file tells of no lower start. On a full disk the next {@link #write} does it, because deleting must need no room. */
+    /** On return the file tells of no lower start. */
     public synchronized void raiseLogStart(TopicPartition partition, long offset) throws IOException {
         logStarts.merge(partition, offset, Math::max);
+        writeLogStarts();
+    }
+
+    /** On a full disk the next {@link #write} does it, because deleting must need no room. */
+    private void writeLogStarts() throws IOException {
+        startsUnwritten = !writeIfRoom(logStartFile, logStarts);
+    }
+
+    private static boolean writeIfRoom(OffsetCheckpointFile file, Map<TopicPartition, Long> offsets)
+            throws IOException {
         try {
-            logStartFile.write(logStarts);
+            file.write(offsets);
+            return true;
         } catch (IOException failure) {
             if (!DiskErrors.isOutOfSpace(failure)) {
                 throw failure;
             }
+            return false;
         }
+    }
+
+    /** These logs are durable below these offsets. On a full disk the next {@link #write} stores that. */
+    synchronized void raiseRecoveryPoints(Map<TopicPartition, Long> offsets) throws IOException {
+        offsets.forEach((partition, offset) -> recoveryPoints.merge(partition, offset, Math::max));
+        boolean unused = writeIfRoom(recoveryPointFile, recoveryPoints);
     }
 
     /** A log is about to be cut to these offsets; on return no file tells of higher ones. */

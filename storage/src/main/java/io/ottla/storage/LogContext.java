@@ -39,14 +39,15 @@ public record LogContext(
         if (options.keepsReserve()) {
             reserve.releaseIfNeeded();
         }
-        WriteAheadReplay.run(disk, root);
+        DirectoryCheckpoints checkpoints = DirectoryCheckpoints.read(disk, root);
+        WriteAheadReplay.run(disk, root, checkpoints);
         return new LogContext(
                 disk,
                 root,
                 new FileHandles(disk, options.maxOpenFiles(), PageCache.ofThisMachine()),
                 options,
                 reserve,
-                DirectoryCheckpoints.read(disk, root),
+                checkpoints,
                 ThreadLocal.withInitial(BatchValidator::new),
                 new WriteAheadLog(disk, root, options, reserve),
                 ConcurrentHashMap.newKeySet());

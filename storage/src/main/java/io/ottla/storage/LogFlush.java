@@ -147,7 +147,8 @@ final class LogFlush {
     boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
         // A clock that was set back must not hold flushes up until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
-        return isFullFlushDue(endOffset, config, nowMs) || segments.active().baseOffset() > flushedOffset;
+        return isFullFlushDue(endOffset, config, nowMs)
+                || segments.active().baseOffset() > Math.min(flushedOffset, unforcedBase);
     }
 
     boolean isFullFlushDue(long endOffset, LogConfig config, long nowMs) {

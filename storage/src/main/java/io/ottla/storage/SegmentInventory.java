@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.FailedForce;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ final class SegmentInventory {
             Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());
             if (stamp.isPresent()) {
                 SegmentStamp.removeLeft(context.disk(), directory, stamp.get());
+            } else if (FailedForce.isMark(entry.name())) {
+                FailedForce.writeAgain(context.disk(), directory.resolve(entry.name()));
             } else if (temporary || entry.name().endsWith(SegmentFiles.DELETED)) {
                 context.disk().delete(directory.resolve(entry.name()));
             } else {

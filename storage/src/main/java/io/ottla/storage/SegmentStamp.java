@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -43,7 +44,12 @@ final class SegmentStamp {
     private volatile boolean removed;
 
     /** A stamp on the disk. Its entries count for the bytes of {@code segment} below {@code limit}. */
-    record Found(long id, Path file, Path segment, int limit) {}
+    record Found(long id, Path file, Path segment, int limit) {
+        TopicPartition partition() {
+            return PartitionFolder.parse(file.getName(file.getNameCount() - 2).toString())
+                    .orElseThrow();
+        }
+    }
 
     private SegmentStamp(Disk disk, Path folder, Segment segment) {
         this.disk = disk;

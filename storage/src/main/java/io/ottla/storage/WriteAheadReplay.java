@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +37,15 @@ final class WriteAheadReplay {
     private final Disk disk;
     private final Map<Long, SegmentStamp.Found> stamps = new HashMap<>();
 
+    /** A log makes an entry only when all before it is durable. So an entry proves that a gap before it is damage, and no torn tail. */
+    private final Map<TopicPartition, Long> durableBelow = new HashMap<>();
+
     private WriteAheadReplay(Disk disk) {
         this.disk = disk;
     }
 
     /** Replays and deletes the write-ahead log of a locked directory, if it has one. */
-    static void run(Disk disk, Path root) throws IOException {
+    static void run(Disk disk, Path root, DirectoryCheckpoints checkpoints) throws IOException {
         List<Path> files =
                 WriteAheadFile.paths(root).stream().filter(disk::exists).toList();
         if (files.isEmpty()) {
@@ -51,6 +56,7 @@ final class WriteAheadReplay {
         for (Path file : files) {
             replay.entriesOf(replay.read(file)).forEach(replay::writeBack);
         }
+        checkpoints.raiseRecoveryPoints(replay.durableBelow);
         for (Path file : files) {
             disk.delete(file);
         }
@@ -114,6 +120,9 @@ final class WriteAheadReplay {
             for (WriteAheadEntry entry : entries) {
                 int length = Math.min(entry.bytes().limit(), Math.max(0, stamp.limit() - entry.position()));
                 Io.writeFully(segment, entry.bytes().slice(0, length), entry.position());
+                if (length >= BatchHeader.BYTES) {
+                    durableBelow.merge(stamp.partition(), BatchHeader.baseOffset(entry.bytes(), 0), Math::max);
+                }
             }
             Io.force(segment, stamp.segment());
         } catch (IOException failure) {

@@ -6,6 +6,7 @@ import static io.ottla.storage.Fixture.PARTITION;
 import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
@@ -17,8 +18,11 @@ import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -313,7 +317,6 @@ class WriteAheadTest {
             InMemoryDisk damaged = new InMemoryDisk();
             DurableLogs durable = new DurableLogs(damaged, 2, DURABLE, WriteAheadLog.FILE_BYTES);
             List.of("first", "second", "third").forEach(durable::write);
-            durable.directory.checkpoint();
             damaged.powerGone();
             byte[] content = damaged.content(FIRST_FILE);
             content[at] ^= (byte) 0x80;
@@ -327,6 +330,63 @@ class WriteAheadTest {
                     .containsExactly("1-2");
             assertThat(Fixture.read(after.logs.get(0).view(), 2)).containsExactly("2=third");
         }
+    }
+
+    @Test
+    void whatAFailedFsyncHasLeftInThePageCacheIsWrittenAgain() {
+        DurableLogs durable = started(1);
+        String large = "x".repeat(WriteAheadLog.MAX_ENTRY_BYTES);
+        disk.failNextForceOf(".log");
+        assertThatThrownBy(() -> durable.write(large)).hasMessageContaining("forcing the log");
+        disk.processGone();
+
+        new DurableLogs(disk, 1, DURABLE, WriteAheadLog.FILE_BYTES).write("third");
+
+        assertThat(afterPowerFailure(1).values(0)).containsExactly("0=first", "1=" + large, "2=third");
+        assertThat(disk.files()).noneMatch(file -> file.toString().contains("unwritten"));
+    }
+
+    @Test
+    void aReplayGoesOnIfTheDiskHasNoRoomForItsCheckpoint() {
+        started(1).write("second");
+        refuse(FileAccess.WRITE, DirectoryCheckpoints.RECOVERY_POINTS + ".tmp", DiskErrors.NO_SPACE_LEFT);
+
+        assertThat(afterPowerFailure(1).values(0)).containsExactly("0=first", "1=second");
+    }
+
+    @Test
+    void logsThatWaitForTheStartCheckpointShareAWrite() throws Exception {
+        DurableLogs durable = started(8);
+        List<Thread> flushes = new ArrayList<>();
+        for (PartitionLog log : durable.logs) {
+            log.updateHighWatermark(1);
+            log.advanceLogStart(1);
+            flushes.add(new Thread(log.prepareDueFlush(NOW)::force));
+        }
+        AtomicInteger writes = new AtomicInteger();
+        String checkpoint = DirectoryCheckpoints.LOG_STARTS + ".tmp";
+        flushes.forEach(unused -> disk.beforeNext(FileAccess.RENAME, checkpoint, file -> writes.incrementAndGet()));
+        disk.beforeNext(
+                FileAccess.OPEN, checkpoint, file -> flushes.subList(1, 8).forEach(this::startUntilItRaises));
+
+        flushes.get(0).start();
+        for (Thread flush : flushes) {
+            flush.join();
+        }
+
+        assertThat(writes).hasValue(2);
+        assertThat(afterPowerFailure(8).logs).allMatch(log -> log.view().logStartOffset() == 1);
+    }
+
+    /** For a caller within the disk, which lets the flush use it meanwhile. */
+    private void startUntilItRaises(Thread flush) {
+        flush.start();
+        await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> {
+            disk.wait(10);
+            StackTraceElement[] stack = flush.getStackTrace();
+            return flush.getState() == Thread.State.BLOCKED
+                    && stack[0].getMethodName().equals("raiseLogStart");
+        });
     }
 
     @Test

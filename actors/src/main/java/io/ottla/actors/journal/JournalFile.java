@@ -1,6 +1,7 @@
 package io.ottla.actors.journal;
 
 import io.ottla.actors.journal.state.Entry;
+import io.ottla.storage.disk.Io;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,10 @@ final class JournalFile implements AutoCloseable {
     private final List<Entry> entries = new ArrayList<>();
     private long commitIndex;
     private long end;
+
+    /** Where the last whole write began when the file was opened. */
+    private long lastWrite;
+
     private boolean unusable;
 
     private JournalFile(Path path, FileChannel channel) {
@@ -39,7 +44,7 @@ final class JournalFile implements AutoCloseable {
     }
 
     /**
-     * Opens the file, empty if there is none. Nothing is appended before {@link #cutUnfinishedWrite}.
+     * Opens the file, empty if there is none. Nothing is appended before {@link #finishLastWrite}.
      *
      * @throws JournalDamagedException if something else than an unfinished last write is damaged
      */
@@ -208,6 +213,7 @@ final class JournalFile implements AutoCloseable {
                 return;
             }
             take(frame.get());
+            lastWrite = end;
             end += Frame.HEADER_BYTES + (long) read(end, Frame.HEADER_BYTES).getInt();
         }
     }
@@ -253,14 +259,18 @@ final class JournalFile implements AutoCloseable {
         }
     }
 
-    /** Cuts the file where the entries end. */
-    void cutUnfinishedWrite() throws IOException {
+    /**
+     * Cuts the file where the entries end, and stores the last write again. If its fsync has failed or never ran, only the page cache
+     * has it, and Linux may take those pages for written.
+     */
+    void finishLastWrite() throws IOException {
         long size = channel.size();
         if (size > end) {
             log.warn("{}: incomplete write at position {}; truncating {} bytes", path, end, size - end);
             channel.truncate(end);
-            channel.force(true);
         }
+        Io.writeFully(channel, read(lastWrite, Math.toIntExact(end - lastWrite)), lastWrite);
+        channel.force(true);
     }
 
     /**

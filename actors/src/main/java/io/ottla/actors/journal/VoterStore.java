@@ -57,7 +57,7 @@ final class VoterStore implements AutoCloseable {
     static VoterStore open(Path folder) {
         VoterStore store = read(folder);
         try {
-            store.log.cutUnfinishedWrite();
+            store.log.finishLastWrite();
             store.deleteOtherSnapshots();
             return store;
         } catch (IOException e) {

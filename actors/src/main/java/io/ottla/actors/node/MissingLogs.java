@@ -35,7 +35,8 @@ final class MissingLogs {
      * @param directoryIsAbsent whether one of the node's log directories is absent
      */
     void add(TopicIdPartition id, PartitionImage partition, boolean hadLog, boolean directoryIsAbsent) {
-        if (hadLog) {
+        // A power failure may have taken a new log from the list, although its records were durable.
+        if (hadLog || (directoryIsAbsent && isCountedOn(partition))) {
             withheld.put(id, directoryIsAbsent ? State.ABSENT : State.COUNTED_ON);
         } else if (!isCountedOn(partition)) {
             withheld.put(id, State.RELEASED);

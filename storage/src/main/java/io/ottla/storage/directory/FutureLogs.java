@@ -12,14 +12,17 @@ import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -161,13 +164,24 @@ public final class FutureLogs {
     /** What the folder's log was marked with when it was moved, or made while a directory was missing; 0 is usual. */
     long number(Path folder) {
         try {
-            String text = StandardCharsets.UTF_8
-                    .decode(Io.readFile(context.disk(), folder.resolve(MOVED)))
-                    .toString();
-            return Long.parseLong(text.lines().findFirst().orElse(""));
+            return marker(folder).findFirst().map(Long::parseLong).orElse(0L);
+        } catch (NumberFormatException failure) {
+            throw new StorageException(folder.resolve(MOVED) + ": cannot be read", failure);
+        }
+    }
+
+    /** Whether the folder's log has taken over from one in that directory. A log that was made anew has not. */
+    boolean continuesOneIn(LogDirectory other, Path folder) {
+        return marker(folder).skip(1).anyMatch(other.path().toString()::equals);
+    }
+
+    private Stream<String> marker(Path folder) {
+        try {
+            ByteBuffer text = Io.readFile(context.disk(), folder.resolve(MOVED));
+            return Arrays.stream(StandardCharsets.UTF_8.decode(text).toString().split("\n"));
         } catch (NoSuchFileException none) {
-            return 0;
-        } catch (IOException | NumberFormatException failure) {
+            return Stream.empty();
+        } catch (IOException failure) {
             throw new StorageException(folder.resolve(MOVED) + ": cannot be read", failure);
         }
     }

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Resolves duplicate logs of a partition. They result from a crash during a move, or from a log directory that returns
  * after the partition was moved or recreated. The log with the higher move number is used, or else the longer one.
- * The other is deleted only if it has a lower number and is no longer (safety rule R12).
+ * The other is deleted only if it is the source of that move, and is no longer (safety rule R12).
  */
 public final class SecondLogs {
     private static final Logger LOG = LoggerFactory.getLogger(SecondLogs.class);
@@ -53,7 +53,9 @@ public final class SecondLogs {
                 Collections.max(found, Comparator.comparingLong(Found::number).thenComparingLong(Found::endOffset));
         others.remove(newest);
         for (Found other : others) {
-            if (other.number() < newest.number() && other.endOffset() <= newest.endOffset()) {
+            if (other.number() < newest.number()
+                    && other.endOffset() <= newest.endOffset()
+                    && newest.directory.futures().continuesOneIn(other.directory, newest.log.path())) {
                 LOG.info("{} has been moved to {}; deleting the old copy", other.log.path(), newest.log.path());
                 deletions.add(other.directory.deleteFound(other.log));
             } else {

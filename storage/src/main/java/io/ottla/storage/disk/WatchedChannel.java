@@ -13,12 +13,14 @@ import java.nio.file.Path;
 final class WatchedChannel extends FileChannel {
     private final FileChannel channel;
     private final Path file;
+    private final WatchedDisk disk;
     private final DiskWatch watch;
 
-    WatchedChannel(FileChannel channel, Path file, DiskWatch watch) {
+    WatchedChannel(FileChannel channel, Path file, WatchedDisk disk) {
         this.channel = channel;
         this.file = file;
-        this.watch = watch;
+        this.disk = disk;
+        this.watch = disk.watch();
     }
 
     /** The system's own channel behind this one, watched or not. */
@@ -59,10 +61,15 @@ final class WatchedChannel extends FileChannel {
 
     @Override
     public void force(boolean metaData) throws IOException {
-        watch.ifAwaited("forcing", file, () -> {
-            channel.force(metaData);
-            return file;
-        });
+        try {
+            watch.ifAwaited("forcing", file, () -> {
+                channel.force(metaData);
+                return file;
+            });
+        } catch (IOException failure) {
+            FailedForce.mark(disk, file, failure);
+            throw failure;
+        }
     }
 
     @Override

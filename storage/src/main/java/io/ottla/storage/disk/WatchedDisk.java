@@ -13,12 +13,12 @@ public record WatchedDisk(Disk disk, DiskWatch watch) implements Disk {
 
     @Override
     public FileChannel open(Path file, Mode mode) throws IOException {
-        return new WatchedChannel(watch.ifAwaited("opening", file, () -> disk.open(file, mode)), file, watch);
+        return new WatchedChannel(watch.ifAwaited("opening", file, () -> disk.open(file, mode)), file, this);
     }
 
     @Override
     public FileChannel createPrivateFile(Path file) throws IOException {
-        return new WatchedChannel(watch.ifAwaited("creating", file, () -> disk.createPrivateFile(file)), file, watch);
+        return new WatchedChannel(watch.ifAwaited("creating", file, () -> disk.createPrivateFile(file)), file, this);
     }
 
     @Override

@@ -226,6 +226,9 @@ class FutureLogTest {
 
         assertThat(a.found()).isEmpty();
         assertThat(read(Fixture.open(b, SMALL).view(), 0)).containsExactly("0=new");
+        assertThat(disk.files())
+                .as("the older log may have the only copy of its records")
+                .anyMatch(file -> file.startsWith(A) && file.toString().matches(".*-stray/.*\\.log"));
     }
 
     @Test

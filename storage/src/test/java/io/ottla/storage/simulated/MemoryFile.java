@@ -73,6 +73,14 @@ final class MemoryFile {
         changedFrom = size;
     }
 
+    /** As in Linux, the bytes stay readable and count as written. A later force stores zeros for those that are not written again. */
+    synchronized void forceFailed() {
+        if (changedFrom >= forcedSize) {
+            forced = Arrays.copyOf(Arrays.copyOf(forced, forcedSize), bytes.length);
+            changedFrom = size;
+        }
+    }
+
     synchronized void revertToForced() {
         setContent(Arrays.copyOf(forced, forcedSize));
     }

@@ -107,7 +107,12 @@ final class MemoryFileChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         requireUsable();
-        disk.interfere(FileAccess.FORCE, name);
+        try {
+            disk.interfere(FileAccess.FORCE, name);
+        } catch (IOException failure) {
+            file.forceFailed();
+            throw failure;
+        }
         file.force();
     }
 
