@@ -161,17 +161,14 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
-            } else if (log.giveUpIfOutdated(leader(), answer.records(), answer.highWatermark())) {
+            } else if (role != null
+                    && log.giveUpIfOutdated(role.partition(), answer.records(), answer.highWatermark())) {
                 publish();
                 fetchOnceSafe();
             } else {
                 take(answer);
             }
         });
-    }
-
-    private int leader() {
-        return role == null ? PartitionImage.NO_LEADER : role.partition().leader();
     }
 
     private int missedElection() {

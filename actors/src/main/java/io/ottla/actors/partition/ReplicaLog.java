@@ -219,6 +219,9 @@ final class ReplicaLog implements MirrorLog {
         // Without a leader it is open whether this log will count.
         if (partition.hasLeader()) {
             boolean isFirst = outdated == null && config().isCompacted();
+            if (isFirst) {
+                firstCopy.opened(partition, replica.nodeId(), new FollowerLogView(log.view()).lastEpoch());
+            }
             long idleMs = isFirst ? replica.nowMs() - log.cuts().newestMs() : Long.MAX_VALUE;
             outdated = !Boolean.FALSE.equals(outdated)
                     && log.view().sizeInBytes() > 0
@@ -230,10 +233,13 @@ final class ReplicaLog implements MirrorLog {
     }
 
     /** Gives the log up if these batches of its leader show that it may have missed deletions. Returns whether it did. */
-    boolean giveUpIfOutdated(int leader, MemoryRecords batches, long leaderHighWatermark) {
+    boolean giveUpIfOutdated(PartitionImage partition, MemoryRecords batches, long leaderHighWatermark) {
         long end = log.view().logEndOffset();
         long start = log.view().logStartOffset();
-        if (config().isCompacted() && firstCopy.mustRestart(leader, end == start, end, batches, leaderHighWatermark)) {
+        if (config().isCompacted()
+                && (firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)
+                        || (firstCopy.mayLackKeys(partition.uncleanEpoch(), end, batches, leaderHighWatermark)
+                                && !Losses.isCountedOn(partition, replica.nodeId())))) {
             LOG.info(
                     "{}: copying the compacted log again, because its leader has changed during the copy",
                     replica.handle().id());

@@ -23,6 +23,17 @@ class FirstCopyTest {
                 .isEqualTo(hasSent);
     }
 
+    @ParameterizedTest(name = "it had caught up: {0}")
+    @ValueSource(booleans = {true, false})
+    void anUncleanElectionMayTakeWhatHasReplacedTheRecordsOfAGap(boolean caughtUp) {
+        FirstCopy copy = new FirstCopy();
+        assertThat(copy.mayLackKeys(0, 0, batchAt(50), WATERMARK)).isFalse();
+        assertThat(copy.mayLackKeys(0, caughtUp ? WATERMARK : 51, MemoryRecords.EMPTY, WATERMARK))
+                .isFalse();
+
+        assertThat(copy.mayLackKeys(3, 51, batchAt(51), WATERMARK)).isEqualTo(!caughtUp);
+    }
+
     private static MemoryRecords batchAt(long offset) {
         return MemoryRecords.withRecords(offset, Compression.NONE, 1, new SimpleRecord(new byte[1]));
     }
