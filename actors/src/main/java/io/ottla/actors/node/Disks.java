@@ -242,12 +242,15 @@ public final class Disks implements AutoCloseable {
         wishes.put(partition, disk);
     }
 
-    /** The replica lives in this directory from now on. */
-    void moved(TopicIdPartition id, LogDirectory to) {
-        disks.stream().filter(disk -> disk.directory() == to).findFirst().ifPresent(disk -> {
+    /** The replica lives in this directory from now on. Returns that directory's dispatcher. */
+    Optional<String> moved(TopicIdPartition id, LogDirectory to) {
+        Optional<DiskOfNode> target =
+                disks.stream().filter(disk -> disk.directory() == to).findFirst();
+        target.ifPresent(disk -> {
             forget(id);
             give(id, disk);
         });
+        return target.map(disk -> DISPATCHER_PREFIX + disk.number());
     }
 
     /** Where a copy of this replica was on its way to when the node was stopped; the copy is the caller's now. */

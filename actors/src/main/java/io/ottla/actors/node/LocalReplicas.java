@@ -2,6 +2,7 @@ package io.ottla.actors.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
@@ -260,7 +261,11 @@ final class LocalReplicas {
     /** A replica lives in this directory now. One that has left since says nothing of the replica that came after it. */
     void moved(PartitionHandle handle, LogDirectory directory) {
         if (parts.partitions().find(handle.id().topicPartition()) == handle) {
-            parts.disks().moved(handle.id(), directory);
+            parts.disks()
+                    .moved(handle.id(), directory)
+                    .map(DispatcherSelector::fromConfig)
+                    .ifPresent(dispatcher -> PartitionActor.moveTo(
+                            handle, context.getSystem().dispatchers().lookup(dispatcher)));
         }
     }
 

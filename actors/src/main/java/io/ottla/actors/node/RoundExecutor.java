@@ -1,5 +1,6 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.storage.disk.DiskWatch;
 import java.util.List;
@@ -50,6 +51,9 @@ final class RoundExecutor extends AbstractExecutorService {
 
     @Override
     public void execute(Runnable task) {
+        if (PartitionActor.handOn(task)) {
+            return;
+        }
         boolean isLate = shutDown;
         if (!isLate) {
             tasks.add(task);

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.reply.Reply;
 import io.ottla.storage.append.RecordError;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -40,5 +41,11 @@ public sealed interface AppendReply {
         public static Refused of(Errors error) {
             return new Refused(error, "", List.of(), -1L);
         }
+    }
+
+    /** Waits for the reply to an append, and may take the append back until the replica's actor has got to it. */
+    interface Withdrawable extends Reply<AppendReply> {
+        /** The actor takes the append. Returns false if it was withdrawn: its batches must not be read then. */
+        boolean claim();
     }
 }

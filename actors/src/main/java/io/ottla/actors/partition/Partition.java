@@ -73,6 +73,7 @@ public final class Partition {
                     Rebuilding.Overdue,
                     Rebuilding.Resume,
                     Offline.OpenAgain,
+                    PartitionActor.RunOn,
                     RemovedReplica.Quiet {}
 
     /** The coordinator of a transaction has answered. */

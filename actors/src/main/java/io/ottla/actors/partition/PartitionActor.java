@@ -24,13 +24,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import scala.Option;
 
 /**
  * Makes the actor of one partition replica, which hands each command to a {@link ReplicaMachine}.
  *
  * <p>Runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that is moved to another
- * directory stays on its dispatcher until the node starts again: an actor that were made anew would forget what it has proposed as leader.
+ * directory keeps its actor, which knows what it has proposed as leader. Its dispatcher hands its turns on to that directory's.
  */
 public final class PartitionActor {
     private PartitionActor() {}
@@ -91,7 +92,8 @@ public final class PartitionActor {
         return Behaviors.setup(context -> {
             ReplicaMachine machine = start.apply(new Host(context.getSelf(), context.getSystem(), clock));
             return Behaviors.receive(
-                    (unused, command) -> machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
+                    (unused, command) ->
+                            isWithdrawn(command) || machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
                     (unused, signal) -> {
                         if (signal instanceof PostStop) {
                             machine.stop();
@@ -99,6 +101,32 @@ public final class PartitionActor {
                         return Behaviors.same();
                     });
         });
+    }
+
+    private static boolean isWithdrawn(Partition.Command command) {
+        return command instanceof Partition.Append append
+                && append.reply() instanceof AppendReply.Withdrawable sender
+                && !sender.claim();
+    }
+
+    /** Has the replica's actor run on these threads from its next turn on. */
+    public static void moveTo(PartitionHandle replica, Executor threads) {
+        replica.tell(new RunOn(threads));
+    }
+
+    /** The mailbox takes this itself, so it needs no thread of the directory that the replica has left. */
+    record RunOn(Executor threads) implements Partition.Internal {}
+
+    /** Hands a dispatcher's task on, if it is the turn of an actor that was {@link #moveTo moved}. Returns whether it was. */
+    public static boolean handOn(Runnable task) {
+        Executor threads =
+                task instanceof akka.dispatch.Mailbox turn && turn.messageQueue() instanceof Commands commands
+                        ? commands.threads
+                        : null;
+        if (threads != null) {
+            threads.execute(task);
+        }
+        return threads != null;
     }
 
     private record Host(ActorRef<Partition.Command> self, ActorSystem<?> system, Clock clock) implements ReplicaHost {
@@ -143,10 +171,15 @@ public final class PartitionActor {
 
     private static final class Commands implements MessageQueue {
         private final NodeMessageQueue queue = new NodeMessageQueue();
+        private volatile @Nullable Executor threads;
 
         @Override
         public void enqueue(akka.actor.ActorRef receiver, Envelope envelope) {
-            queue.enqueue(receiver, envelope);
+            if (envelope.message() instanceof RunOn moved) {
+                threads = moved.threads();
+            } else {
+                queue.enqueue(receiver, envelope);
+            }
         }
 
         @Override

@@ -133,12 +133,18 @@ public final class PartitionHandle {
      */
     public boolean supersede(int leaderEpoch) {
         PartitionView before = view();
+        boolean was = isSuperseded();
         supersededBy = leaderEpoch;
-        boolean ends = before != null && isSuperseded(before);
-        if (ends) {
+        if (!was && isSuperseded()) {
             wakeReaders();
         }
-        return ends;
+        return before != null && isSuperseded(before);
+    }
+
+    /** Whether another replica leads, and the actor has not got to that news. It may not even have got to its own election before. */
+    public boolean isSuperseded() {
+        PartitionView current = view;
+        return current != null && current.leaderEpoch() < supersededBy;
     }
 
     private boolean isSuperseded(PartitionView published) {
@@ -153,10 +159,9 @@ public final class PartitionHandle {
         }
     }
 
-    /** Whether its actor takes itself for the leader, but is superseded or isolated. Nobody should wait for it. */
+    /** Whether it is superseded or isolated. Nobody should wait for it. */
     public boolean sendsClientsAway() {
-        PartitionView current = view;
-        return isolated || (current != null && isSuperseded(current));
+        return isolated || isSuperseded();
     }
 
     /** For how long this follower's node has not fetched with this partition in its session; the largest long if it is in none. */

@@ -17,6 +17,7 @@ import io.ottla.actors.metadata.MetadataUpdate;
 import io.ottla.actors.partition.IsrProposals;
 import io.ottla.actors.partition.LeaderFeed;
 import io.ottla.actors.partition.LeaderFeeds;
+import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionEvents;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
@@ -238,6 +239,64 @@ class SelfCheckTest {
         assertThat(replica(0).view().leads()).isFalse();
         assertThat(replica(1).sendsClientsAway()).isFalse();
         assertThat(events).containsExactly("0 resigned");
+    }
+
+    @Test
+    void aHungLeaderIsReportedIfOnlyAnEligibleReplicaCanReplaceIt() {
+        hangFirstDirectory();
+        publish(new MetadataEvent.PartitionsChanged(List.of(new MetadataEvent.PartitionChange(
+                TOPIC,
+                0,
+                1,
+                false,
+                List.of(1),
+                Optional.of(List.of(2)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()))));
+
+        run(STALL_MS + 500);
+
+        assertThat(contact.stalls().orElseThrow().replicas()).containsExactly(new StallReport.Replica(TOPIC, 0));
+    }
+
+    @Test
+    void aReplicaThatWasElectedWhileItHungSendsItsClientsAwayToo() {
+        replica(0).tell(new Partition.StopLeading(Integer.MAX_VALUE));
+        await().until(() -> !replica(0).view().leads());
+        hangFirstDirectory();
+        publish(new MetadataEvent.PartitionsChanged(
+                List.of(new MetadataEvent.PartitionChange(TOPIC, 0, 2, true, List.of(2, 3)))));
+
+        run(STALL_MS + 500);
+
+        assertThat(replica(0).sendsClientsAway()).isTrue();
+    }
+
+    @Test
+    void aMovedReplicaRunsOnTheThreadsOfItsNewDirectory() {
+        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        steps.add(() -> {
+            replicas.moved(
+                    replica(0),
+                    parts.disks().find(Path.of("/second")).orElseThrow().directory());
+            applied.complete(true);
+        });
+        node.tell(new NodeActor.ReplicaClosed(replica(1)));
+        applied.join();
+
+        await().until(() -> {
+            CompletableFuture<String> thread = new CompletableFuture<>();
+            replica(0)
+                    .tell(new Partition.DescribeProducers(
+                            answer -> thread.complete(Thread.currentThread().getName())));
+            return thread.join().contains(Disks.DISPATCHER_PREFIX + 1);
+        });
     }
 
     @Test

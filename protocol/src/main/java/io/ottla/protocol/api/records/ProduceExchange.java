@@ -97,12 +97,17 @@ final class ProduceExchange {
 
     /** A partition whose disk hangs does not answer, and one that is isolated cannot (safety rules M11, M12). */
     private void look() {
+        List<Part> parts =
+                topics.stream().flatMap(topic -> topic.parts.stream()).toList();
+        parts.forEach(Part::withdrawIfSuperseded);
         long leftMs = request.acks() == ACKS_ALL ? deadlineMs - Uptime.ms() : LOOK_EVERY_MS;
-        if (leftMs <= 0
-                || topics.stream().flatMap(topic -> topic.parts.stream()).anyMatch(Part::isSentAway)) {
+        if (leftMs <= 0 || parts.stream().anyMatch(Part::isSentAway)) {
             reply();
-        } else if (!replied.get()) {
+        }
+        if (!replied.get()) {
             timeout = context.connection().schedule(this::look, Math.min(leftMs, LOOK_EVERY_MS));
+        } else if (parts.stream().anyMatch(Part::awaitsItsActor)) {
+            timeout = context.connection().schedule(this::look, LOOK_EVERY_MS);
         }
     }
 
@@ -126,11 +131,12 @@ final class ProduceExchange {
     }
 
     /** One partition's batch and what became of it. */
-    final class Part implements Reply<AppendReply> {
+    final class Part implements AppendReply.Withdrawable {
         private final String topic;
         private final int partition;
         private final int bytes;
         private final AtomicReference<@Nullable AppendReply> outcome = new AtomicReference<>();
+        private final AtomicBoolean claimed = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
 
         Part(String topic, int partition, int bytes) {
@@ -155,6 +161,25 @@ final class ProduceExchange {
         /** The batch goes to this replica. */
         void goesTo(PartitionHandle target) {
             replica = target;
+        }
+
+        @Override
+        public boolean claim() {
+            return claimed.compareAndSet(false, true);
+        }
+
+        /**
+         * A batch that waits for a hung disk holds memory that the other disks need. It goes only once another replica leads, because
+         * this one could otherwise store its producer's next batch before it.
+         */
+        private void withdrawIfSuperseded() {
+            if (replica != null && replica.isSuperseded() && claim()) {
+                complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
+            }
+        }
+
+        private boolean awaitsItsActor() {
+            return outcome.get() == null && !claimed.get();
         }
 
         private boolean isSentAway() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.api.DataNode;
 import io.ottla.protocol.api.WireClient;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -164,6 +166,38 @@ class SickLeaderTest {
         assertThat(only(consumer.receive(ApiKeys.FETCH, VERSION)).errorCode())
                 .isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER.code());
         assertThat(write(0)).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    @Test
+    void aBatchThatAHungLeaderHasNotReachedIsWithdrawnOnceAnotherLeads() {
+        CompletableFuture<Boolean> hangs = new CompletableFuture<>();
+        disk.beforeNext(FileAccess.WRITE, ".log", file -> {
+            hangs.complete(true);
+            diskWorks.join();
+        });
+        consumer.send(
+                VERSION,
+                DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a")).setTimeoutMs(LONG_MS));
+        hangs.join();
+        ProduceRequestData waiting =
+                DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("b")).setTimeoutMs(LONG_MS);
+        // The refusal of an unknown partition shows that the batch before it has been sent to the leader.
+        waiting.topicData()
+                .iterator()
+                .next()
+                .partitionData()
+                .add(new ProduceRequestData.PartitionProduceData().setIndex(9));
+        client.send(VERSION, waiting);
+        await().until(() -> node.metrics.traffic().total().produceRequests() > 0);
+
+        leader().supersede(1);
+
+        assertThat(error(client.receive(ApiKeys.PRODUCE, VERSION))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+        diskWorks.complete(true);
+        CompletableFuture<Partition.ProducersDescribed> drained = new CompletableFuture<>();
+        leader().tell(new Partition.DescribeProducers(drained::complete));
+        drained.join();
+        assertThat(leader().view().log().logEndOffset()).isEqualTo(4);
     }
 
     @Test
