@@ -62,8 +62,7 @@ final class StallWatch {
             if (partition.leader() != nodeId && replica.supersede(partition.leaderEpoch())) {
                 dismissals.dismiss(replica);
             }
-            if (partition.isr().contains(nodeId)
-                    && partition.isr().size() + partition.elr().size() > 1) {
+            if (partition.isr().contains(nodeId) && partition.isr().size() > 1) {
                 (partition.leader() == nodeId ? leaders : followers)
                         .add(new StallReport.Replica(replica.id().topicId(), partition.partition()));
             }

@@ -242,30 +242,6 @@ class SelfCheckTest {
     }
 
     @Test
-    void aHungLeaderIsReportedIfOnlyAnEligibleReplicaCanReplaceIt() {
-        hangFirstDirectory();
-        publish(new MetadataEvent.PartitionsChanged(List.of(new MetadataEvent.PartitionChange(
-                TOPIC,
-                0,
-                1,
-                false,
-                List.of(1),
-                Optional.of(List.of(2)),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()))));
-
-        run(STALL_MS + 500);
-
-        assertThat(contact.stalls().orElseThrow().replicas()).containsExactly(new StallReport.Replica(TOPIC, 0));
-    }
-
-    @Test
     void aReplicaThatWasElectedWhileItHungSendsItsClientsAwayToo() {
         replica(0).tell(new Partition.StopLeading(Integer.MAX_VALUE));
         await().until(() -> !replica(0).view().leads());

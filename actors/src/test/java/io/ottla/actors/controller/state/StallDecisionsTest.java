@@ -66,19 +66,6 @@ class StallDecisionsTest {
     }
 
     @Test
-    void anEligibleReplicaThatIsWellReplacesAStalledLeader() {
-        image = Clusters.fenced(image, 2);
-        report(Map.of(3, ALL_DISKS));
-
-        report(Map.of(1, ALL_DISKS));
-
-        assertThat(partition(0).leader()).isEqualTo(3);
-        assertThat(partition(0).isr()).containsExactly(3);
-        assertThat(partition(0).elr()).containsExactly(1);
-        assertThat(partition(0).uncleanEpoch()).isZero();
-    }
-
-    @Test
     void theLastButOneReplicaStaysEligible() {
         image = Clusters.fenced(image, 3);
 

@@ -246,7 +246,7 @@ public final class PartitionDraft {
         return isr.size() == 1 && before.elr().isEmpty() ? forget(leader) : ledWithStore();
     }
 
-    /** Stalled replicas leave the ISR, if it or the ELR has one that is well (safety rule M11). */
+    /** Stalled replicas leave the ISR, if it has one that is well (safety rule M11). */
     public PartitionDraft withoutStalled() {
         StallBook stalls = rules.stalls();
         List<Integer> serving = isr.stream()
@@ -257,7 +257,7 @@ public final class PartitionDraft {
                 ? serving.stream().filter(stalls::isWell).toList()
                 : serving;
         if (well.isEmpty()) {
-            return stalls.isStalled(leader, place()) ? ledByEligible(stalls) : this;
+            return this;
         }
         isr = isr.stream().filter(id -> !stalls.isStalled(id, place())).toList();
         if (stalls.givesWayOverLink(leader)) {
@@ -267,14 +267,6 @@ public final class PartitionDraft {
         }
         isr = isr.stream().filter(id -> !stalls.givesWayTo(id, leader)).toList();
         return isr.contains(leader) ? this : ledByOneOf(well);
-    }
-
-    /** An eligible replica has all that is committed, and cannot get in sync with a stalled leader. */
-    private PartitionDraft ledByEligible(StallBook stalls) {
-        List<Integer> well = before.elr().stream()
-                .filter(id -> mayLead(id) && stalls.isWell(id))
-                .toList();
-        return well.isEmpty() ? this : inSync(List.of()).ledByOneOf(well);
     }
 
     /** An operator accepts that records are lost. */
