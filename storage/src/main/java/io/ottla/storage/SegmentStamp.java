@@ -108,6 +108,8 @@ final class SegmentStamp {
         if (position < limit) {
             disk.rename(file(limit), file(position));
             limit = position;
+            // Without the limit, a replay would take what the cut removes for damage.
+            disk.syncDirectory(folder);
         }
     }
 

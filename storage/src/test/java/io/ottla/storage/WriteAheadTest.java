@@ -339,6 +339,11 @@ class WriteAheadTest {
         disk.failNextForceOf(".log");
         assertThatThrownBy(() -> durable.write(large)).hasMessageContaining("forcing the log");
         disk.processGone();
+        refuse(FileAccess.READ, ".log", "Input/output error");
+        refuse(FileAccess.WRITE, ".log", "Input/output error");
+        assertThatThrownBy(() -> new DurableLogs(disk, 1, DURABLE, WriteAheadLog.FILE_BYTES))
+                .hasMessageContaining("reboot the machine and delete 00000000000000000000.log.unwritten.tmp");
+        disk.processGone();
 
         new DurableLogs(disk, 1, DURABLE, WriteAheadLog.FILE_BYTES).write("third");
 

@@ -1,6 +1,7 @@
 package io.ottla.actors.journal;
 
 import io.ottla.actors.journal.state.Entry;
+import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -269,7 +270,14 @@ final class JournalFile implements AutoCloseable {
             log.warn("{}: incomplete write at position {}; truncating {} bytes", path, end, size - end);
             channel.truncate(end);
         }
-        Io.writeFully(channel, read(lastWrite, Math.toIntExact(end - lastWrite)), lastWrite);
+        try {
+            Io.writeFully(channel, read(lastWrite, Math.toIntExact(end - lastWrite)), lastWrite);
+        } catch (IOException failure) {
+            // A full disk that copies on write refuses that, and the node must start (safety rule R13).
+            if (!DiskErrors.isOutOfSpace(failure)) {
+                throw failure;
+            }
+        }
         channel.force(true);
     }
 

@@ -96,7 +96,10 @@ final class Following extends OnlineReplica {
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
         // Before the first fetch of this epoch, so that no leader has proposed the replica for the ISR.
-        Role after = guarded(() -> log.giveUpDamage(partition));
+        Role after = guarded(() -> {
+            log.giveUpDamage(partition);
+            log.giveUpVoidGaps(partition);
+        });
         if (after != this) {
             return after;
         }

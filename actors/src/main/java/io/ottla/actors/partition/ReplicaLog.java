@@ -236,10 +236,11 @@ final class ReplicaLog implements MirrorLog {
     boolean giveUpIfOutdated(PartitionImage partition, MemoryRecords batches, long leaderHighWatermark) {
         long end = log.view().logEndOffset();
         long start = log.view().logStartOffset();
+        if (config().isCompacted()) {
+            firstCopy.takes(partition.uncleanEpoch(), end, batches, leaderHighWatermark);
+        }
         if (config().isCompacted()
-                && (firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)
-                        || (firstCopy.mayLackKeys(partition.uncleanEpoch(), end, batches, leaderHighWatermark)
-                                && !Losses.isCountedOn(partition, replica.nodeId())))) {
+                && firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)) {
             LOG.info(
                     "{}: copying the compacted log again, because its leader has changed during the copy",
                     replica.handle().id());
@@ -257,6 +258,14 @@ final class ReplicaLog implements MirrorLog {
                     "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again");
         }
         return givesUp;
+    }
+
+    /** Only before the first fetch of a leader epoch. After that the replica may be joining the ISR. */
+    void giveUpVoidGaps(PartitionImage partition) {
+        if (firstCopy.mayLackKeys(partition, replica.nodeId())) {
+            setAside(
+                    "an unclean election has come before the copy of this compacted log was whole, so it is copied again");
+        }
     }
 
     /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */

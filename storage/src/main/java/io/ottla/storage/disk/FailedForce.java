@@ -40,7 +40,13 @@ public final class FailedForce {
                 for (long at = 0, size = channel.size(); at < size; at += BLOCK_BYTES) {
                     Io.writeFully(channel, read(channel, block, at), at);
                 }
-                Io.force(channel, segment);
+                channel.force(true);
+            } catch (IOException failure) {
+                throw new ForceFailedException(
+                        segment
+                                + ": an fsync has failed, and the file cannot be written again; to go on without that, reboot the"
+                                + " machine and delete " + mark.getFileName(),
+                        failure);
             }
         }
         disk.delete(mark);

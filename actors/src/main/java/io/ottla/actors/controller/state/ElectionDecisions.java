@@ -78,7 +78,7 @@ public final class ElectionDecisions {
         }
         Optional<BrokerImage> awaited = partition.replicas().stream()
                 .flatMap(id -> image.node(id).stream())
-                .filter(node -> node.fenced() && starting.contains(node.incarnation()))
+                .filter(node -> node.fenced() && !node.inControlledShutdown() && starting.contains(node.incarnation()))
                 .findFirst();
         if (kind == Election.UNCLEAN && wanted.reopenedBy().isEmpty() && awaited.isPresent()) {
             return new PartitionResult(

@@ -28,18 +28,20 @@ public final class FirstCopy {
         }
     }
 
-    /**
-     * Takes note of a leader's answer. Returns whether the log lacks records that were replaced by later ones, which an unclean election may have
-     * given up since. That can happen to any follower that is behind.
-     */
-    public boolean mayLackKeys(int uncleanEpoch, long endOffset, MemoryRecords batches, long highWatermark) {
-        boolean lacks = uncleanEpoch > gapSince;
-        if (lacks || endOffset >= highWatermark) {
+    /** Takes note of a leader's answer, after this unclean election. Any follower that is behind may get gaps. */
+    public void takes(int uncleanEpoch, long endOffset, MemoryRecords batches, long highWatermark) {
+        if (endOffset >= highWatermark) {
             gapSince = NO_GAP;
         } else if (Losses.isCompacted(batches, endOffset)) {
             gapSince = uncleanEpoch;
         }
-        return lacks;
+    }
+
+    /** Whether an unclean election may have given up the records that have replaced those of a gap. True once for that. */
+    public boolean mayLackKeys(PartitionImage partition, int nodeId) {
+        boolean lacks = partition.hasLeader() && partition.uncleanEpoch() > gapSince;
+        gapSince = lacks ? NO_GAP : gapSince;
+        return lacks && !Losses.isCountedOn(partition, nodeId);
     }
 
     /** Takes note of a leader's answer. Returns whether the log must be copied again from its start, instead of taking these batches. */

@@ -43,7 +43,7 @@ public final class Losses {
     }
 
     /** Whether a clean election may choose this replica. */
-    public static boolean isCountedOn(PartitionImage partition, int nodeId) {
+    static boolean isCountedOn(PartitionImage partition, int nodeId) {
         return partition.isr().contains(nodeId) || partition.elr().contains(nodeId);
     }
 

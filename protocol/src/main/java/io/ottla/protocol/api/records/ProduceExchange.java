@@ -165,6 +165,7 @@ final class ProduceExchange {
 
         @Override
         public boolean claim() {
+            withdrawIfSuperseded();
             return claimed.compareAndSet(false, true);
         }
 
@@ -173,7 +174,7 @@ final class ProduceExchange {
          * this one could otherwise store its producer's next batch before it.
          */
         private void withdrawIfSuperseded() {
-            if (replica != null && replica.isSuperseded() && claim()) {
+            if (replica != null && replica.isSuperseded() && claimed.compareAndSet(false, true)) {
                 complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
             }
         }
