@@ -45,7 +45,7 @@ record MetaProperties(String clusterId, int nodeId, Uuid directoryId) {
             throw StartFailure.failed(
                     "cannot read " + file + " (" + e.getMessage() + "): restore it from a backup, or choose an empty"
                             + " folder with --data. For a log directory, correct the line, or empty the directory and"
-                            + " name it with --replaced-log-dir",
+                            + " name it with --replaced-log-dir. If its disk has failed, unmount it",
                     e);
         }
     }

@@ -8,6 +8,7 @@ import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.PartitionDraft;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
+import io.ottla.actors.controller.state.partition.TopicPlace;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides about elections that an operator asks for (KIP-460), or a broker that has reopened a failed log. */
@@ -76,16 +78,17 @@ public final class ElectionDecisions {
         if (!isNeeded(kind, partition)) {
             return new PartitionResult(name, Errors.ELECTION_NOT_NEEDED, Errors.ELECTION_NOT_NEEDED.message());
         }
+        TopicPlace place = new TopicPlace(topic.get().id(), partition.partition());
         Optional<BrokerImage> awaited = partition.replicas().stream()
                 .flatMap(id -> image.node(id).stream())
-                .filter(node -> node.fenced() && !node.inControlledShutdown() && starting.contains(node.incarnation()))
+                .filter(node -> isOpening(node, () -> defaults.logs().hasLog(place, partition, brokers, node.id())))
                 .findFirst();
         if (kind == Election.UNCLEAN && wanted.reopenedBy().isEmpty() && awaited.isPresent()) {
             return new PartitionResult(
                     name,
                     Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                     "Node " + awaited.get().id()
-                            + " is opening its logs, and may have the most complete one. Wait until it is ready, or stop it.");
+                            + " is opening its logs or is stalled, and may have the most complete one. Wait for it, or stop it.");
         }
         PartitionDraft draft =
                 new PartitionDraft(topic.get().id(), partition, defaults.of(image, name.topic()), brokers);
@@ -96,6 +99,13 @@ public final class ElectionDecisions {
         int leader = change.map(PartitionChange::leader).orElse(partition.leader());
         Errors error = error(kind, partition, leader);
         return new PartitionResult(name, error, error == Errors.NONE ? "" : error.message());
+    }
+
+    /** A node with a stalled directory serves before the logs there are open. */
+    private boolean isOpening(BrokerImage node, BooleanSupplier hasReported) {
+        return node.fenced()
+                ? starting.contains(node.incarnation()) && !node.inControlledShutdown()
+                : !defaults.stalls().isWell(node.id()) && !hasReported.getAsBoolean();
     }
 
     private static boolean isNeeded(Election kind, PartitionImage partition) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
+import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataImage;
@@ -265,6 +266,22 @@ class CrashedReplicasTest {
         pass(0);
         electUncleanly();
         assertThat(leader()).isEqualTo(2);
+    }
+
+    @Test
+    void anOperatorsElectionWaitsForTheReportOfAStalledNode() {
+        fence(2, 1, 3);
+        restart(1, 2);
+        report(2, log(1_000, 0, 0));
+        StallReport stall = new StallReport(StallReport.Disks.SOME, List.of(), List.of());
+        decide(new KnownStalls(nowMs, 7_500, Map.of(incarnation(1), stall), Set.of()));
+
+        electUncleanly();
+        assertThat(leader()).isEqualTo(NOBODY);
+
+        report(1, log(2_000, 0, 0));
+        electUncleanly();
+        assertThat(leader()).isEqualTo(1);
     }
 
     private void electUncleanly() {

@@ -166,6 +166,11 @@ public final class ReportedLogs {
                 logs, offline, waits ? awaited : Set.of(), partition.departed(), partition.uncleanEpoch());
     }
 
+    /** Whether this replica's process has reported a log, since the partition has had no leader. */
+    public boolean hasLog(TopicPlace place, PartitionImage partition, BrokerStates brokers, int id) {
+        return of(place, partition, brokers).logs().containsKey(id);
+    }
+
     private static boolean isRegistered(MetadataImage image, int id, UUID incarnation) {
         BrokerImage broker = image.brokers().get(id);
         return broker != null && broker.incarnation().equals(incarnation);
