@@ -256,7 +256,8 @@ final class LogLoader {
 
         @Override
         public boolean hasEpochs() {
-            return epochsFound.isPresent();
+            // A log whose records were all deleted may have stored no epoch, and a crash may bring them back.
+            return epochsFound.filter(epochs -> epochs.size() > 0).isPresent();
         }
 
         @Override

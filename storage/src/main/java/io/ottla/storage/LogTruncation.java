@@ -104,7 +104,13 @@ final class LogTruncation {
             // its tombstone.
             kept.moveAhead(log.segments.get(0));
         }
+        boolean keepsStart = offset == log.startOffset;
         List<Segment> segments = beginEmpty(offset, left);
+        DirectoryCheckpoints checkpoints = log.context.checkpoints();
+        if (keepsStart && checkpoints.logStart(log.partition) < offset) {
+            // For a moment no segment tells where the log starts.
+            checkpoints.raiseLogStart(log.partition, offset);
+        }
         if (kept != null) {
             kept.move(segments);
         }

@@ -16,6 +16,7 @@ final class LogWriteAhead {
     private final Path directory;
 
     private @Nullable SegmentStamp stamp;
+    private boolean hasStamped;
 
     /** So many bytes of the stamped segment survive a power failure. Unknown until the stamp itself does. */
     private int durableBytes = UNKNOWN;
@@ -39,6 +40,7 @@ final class LogWriteAhead {
             try {
                 stamp = SegmentStamp.create(context.disk(), directory, active);
                 durableBytes = UNKNOWN;
+                hasStamped = true;
             } catch (IOException failure) {
                 if (!DiskErrors.isShortage(failure)) {
                     throw failure;
@@ -89,6 +91,10 @@ final class LogWriteAhead {
                 }
                 leave();
             }
+        }
+        if (hasStamped) {
+            // With an older name of a stamp, a replay would take what the cut removes for damage.
+            context.disk().syncDirectory(directory);
         }
     }
 

@@ -108,8 +108,6 @@ final class SegmentStamp {
         if (position < limit) {
             disk.rename(file(limit), file(position));
             limit = position;
-            // Without the limit, a replay would take what the cut removes for damage.
-            disk.syncDirectory(folder);
         }
     }
 

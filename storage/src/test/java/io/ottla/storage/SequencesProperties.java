@@ -8,13 +8,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SequencesProperties {
     private static final int USUALLY = 2_000 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
     private static final int STEPS = 60;
+    private static final long[] RARE_CASES = {369, 1_400};
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void everySequenceOfOperationsAndFailuresKeepsWhatWasWritten(boolean durable) {
         Long one = Long.getLong("ottla.seed");
-        LongStream seeds =
-                one != null ? LongStream.of(one) : LongStream.range(0, Integer.getInteger("ottla.seeds", USUALLY));
+        LongStream seeds = one != null
+                ? LongStream.of(one)
+                : LongStream.concat(
+                        LongStream.of(RARE_CASES), LongStream.range(0, Integer.getInteger("ottla.seeds", USUALLY)));
         seeds.forEach(seed -> live(seed, durable));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.simulation.Seeds;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -12,10 +13,11 @@ import org.junit.jupiter.api.Test;
 @Tag("part:broker")
 class TablesOnClusterSimulation {
     private static final int USUALLY = 300;
+    private static final long[] RARE_CASES = {468, 772, 2_442};
 
     @Test
     void everyReplicaInSyncHasTheSameTable() {
-        long acknowledged = Seeds.of(USUALLY)
+        long acknowledged = LongStream.concat(LongStream.of(RARE_CASES), Seeds.of(USUALLY))
                 .map(seed -> ClusterSimulator.run(seed, Set.of(), new TableWriters()))
                 .sum();
 
