@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Resolves duplicate logs of a partition. They result from a crash during a move, or from a log directory that returns
  * after the partition was moved or recreated. The log with the higher move number is used, or else the longer one.
- * The other is deleted only if it is the source of that move, and is no longer (safety rule R12).
+ * The other is deleted only if it is the source of that move, and does not end later (safety rule R12).
  */
 public final class SecondLogs {
     private static final Logger LOG = LoggerFactory.getLogger(SecondLogs.class);
