@@ -2,7 +2,9 @@ package io.ottla.tier.restore;
 
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TierTotals;
 import io.ottla.storage.EpochStart;
+import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Stamp;
@@ -57,6 +59,7 @@ public final class PartitionRepair {
             folders.addAll(others);
             List<Upload> found = uploads(folders, listed);
             found.removeIf(upload -> upload.stamp().version() > pointer.version());
+            found.removeIf(upload -> isOtherAttempt(upload.entry(), pointer.totals()));
             chain = Chain.of(found, name.start(), pointer.end());
         }
         if (chain.bytes() == pointer.totals().bytes()) {
@@ -70,6 +73,12 @@ public final class PartitionRepair {
         List<EpochStart> epochs = manifest.isPresent() ? manifest.get().epochs() : epochs(chain, pointer.lastEpoch());
         return new RepairPlan.Rebuild(
                 folder, new Stamp(pointer.version() + 1, leaderEpoch, 0), chain, epochs, List.of());
+    }
+
+    /** A round that is tried again keeps its version, and begins later if the log's start has moved. The pointer tells which one counts. */
+    private static boolean isOtherAttempt(Entry entry, TierTotals committed) {
+        return entry.firstOffset() < committed.oldestEnd()
+                && (entry.nextOffset() != committed.oldestEnd() || entry.bytes() != committed.oldestBytes());
     }
 
     /** A manifest of the next version that ends no later is an earlier repair's. */
