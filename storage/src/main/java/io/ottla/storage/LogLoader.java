@@ -209,13 +209,11 @@ final class LogLoader {
             endOffset = holeEnd;
         }
         segments.refreshViews();
-        // An emptied log keeps the epoch at its end, which tells an election how recent it is.
-        boolean isEmptied = endOffset > 0
-                && endOffset == segments.firstOffset()
-                && !config.tier().enabled();
+        // An epoch that begins at the end has no record, and tells an election how recent the log is.
+        boolean keepsEpochAtEnd = endOffset > 0 && !config.tier().enabled();
         return new LoadedLog(
                 segments,
-                recovery.epochs().truncateFromEnd(isEmptied ? endOffset + 1 : endOffset),
+                recovery.epochs().truncateFromEnd(keepsEpochAtEnd ? endOffset + 1 : endOffset),
                 recovery.producers(),
                 segments.firstOffset(),
                 endOffset,

@@ -170,17 +170,18 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         assertThat(log.isFlushDue(NOW + WriteBehind.QUIET_INTERVAL_MS)).isTrue();
     }
 
-    @Test
-    void anEmptiedLogKeepsItsNewestEpochThroughCrashes() {
+    @ParameterizedTest(name = "{0} of its records are left")
+    @ValueSource(ints = {0, 1})
+    void aLogKeepsAnEpochWithoutRecordsThroughCrashes(int left) {
         commitAll();
-        log.advanceLogStart(log.view().logEndOffset());
+        log.advanceLogStart(log.view().logEndOffset() - left);
         log.deleteExpired(NOW).forEach(Runnable::run);
         log.startLeaderEpoch(9);
 
         directory.close();
         for (int crashes = 0; crashes < 3; crashes++) {
             reopen();
-            assertThat(log.view().sizeInBytes()).isZero();
+            assertThat(log.view().sizeInBytes() > 0).isEqualTo(left > 0);
             assertThat(log.view().latestEpoch()).hasValue(9);
             disk.processGone();
         }

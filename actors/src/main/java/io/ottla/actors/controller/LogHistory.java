@@ -40,6 +40,11 @@ public record LogHistory(
         return epochs.isEmpty() ? NO_EPOCH : epochs.get(epochs.size() - 1).epoch();
     }
 
+    /** The epoch of the last record that it knows to be committed; -1 without one. */
+    public int committedEpoch() {
+        return epochAt(highWatermark - 1);
+    }
+
     /** Whether all records of this log are deleted, or it never had any. */
     public boolean isEmpty() {
         return startOffset == endOffset;

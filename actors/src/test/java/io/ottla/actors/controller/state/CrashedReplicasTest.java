@@ -23,6 +23,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads when no replica is known to be complete (safety rule M13). The last known leader is node 3. */
@@ -107,6 +108,45 @@ class CrashedReplicasTest {
         report(1, log(9, 0, 4, 7, 6));
         report(2, log(8, 0, 8));
         report(3, log(9, 0, 0));
+
+        assertThat(leader()).isEqualTo(3);
+    }
+
+    @ParameterizedTest(name = "the purged log that has led since ends at {0}")
+    @CsvSource({"10, 3", "9, 1"})
+    void aDeposedLeadersTailDoesNotUndoAPurge(int end, int elected) {
+        restart(1, 2, 3);
+
+        report(1, log(13, 0, 0));
+        report(2, end == 10 ? log(10, 0, 6, 1, 10) : log(end, 0, 6));
+        report(3, log(10, 0, 6));
+
+        assertThat(leader()).isEqualTo(elected);
+    }
+
+    @ParameterizedTest(name = "the others have committed up to {0}")
+    @CsvSource({"25, 2", "5, 3"})
+    void anOldCopyOfTheLastLeadersDiskLosesToRecordsThatWereCommittedSince(int watermark, int elected) {
+        restart(1, 2, 3);
+        LogHistory current = LogHistory.of(log(25, 0, 0, 1, 5).epochs(), 0, 25, watermark);
+
+        report(1, current);
+        report(2, current);
+        report(3, log(8, 0, 0));
+
+        assertThat(leader()).isEqualTo(elected);
+    }
+
+    @Test
+    void whatWasCommittedBeforeAnUncleanElectionDoesNotDisproveItsLeader() {
+        restart(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(id -> report(id, log(1, 0, 0)));
+        assertThat(partition().uncleanEpoch()).isGreaterThan(1);
+        restart(1, 2, 3);
+
+        report(1, LogHistory.of(log(25, 0, 0, 1, 5).epochs(), 0, 25, 25));
+        report(2, log(8, 0, 0));
+        report(3, log(8, 0, 0));
 
         assertThat(leader()).isEqualTo(3);
     }

@@ -97,7 +97,7 @@ record LeaderElection(
 
     /** A log that must be rebuilt has nothing that counts and the store lacks. So no record is lost if another one leads (safety rule T16). */
     private int settle(int firstChoice, List<Integer> candidates, LogComparison known) {
-        int chosen = known.mostComplete(firstChoice, candidates);
+        int chosen = known.mostComplete(known.unlessDisproved(firstChoice, candidates), candidates);
         List<Integer> able = candidates.stream()
                 .filter(id -> Optional.ofNullable(known.logs().get(id))
                         .filter(log -> needsMissingStore.test(id, log))

@@ -47,6 +47,24 @@ record LogComparison(
                 .orElseGet(() -> withLatestDeletion(firstChoice, reported));
     }
 
+    /**
+     * The first choice, unless a log has committed other records in a later epoch. Then the first choice is an old copy of the last
+     * leader's log, such as that of a disk which was replaced and is mounted again.
+     */
+    int unlessDisproved(int firstChoice, List<Integer> candidates) {
+        return candidates.stream()
+                .filter(id ->
+                        logs.containsKey(firstChoice) && logs.containsKey(id) && disproves(log(id), log(firstChoice)))
+                .min(likeliestFirst())
+                .orElse(firstChoice);
+    }
+
+    private boolean disproves(LogHistory witness, LogHistory log) {
+        return log.contradicts(witness)
+                && log.newestEpoch() < witness.committedEpoch()
+                && uncleanEpoch <= witness.committedEpoch();
+    }
+
     /** Among equal logs, the one with the highest start leads. Another would bring deleted records back. */
     private int withLatestDeletion(int choice, List<Integer> reported) {
         LogHistory chosen = log(choice);
@@ -66,12 +84,17 @@ record LogComparison(
                 && (log.continues(other) || (log.endOffset() > other.endOffset() && hasDeletedAllOf(log, other)));
     }
 
-    /** An emptied log has no record to compare. If clean elections have led it to a later epoch, no record behind its end was committed earlier. */
+    /**
+     * Whether the log has missed a deletion of the other, and is longer only by records that were never committed. That shows in a
+     * replica that clean elections have led to a later epoch before the other's end.
+     */
     private boolean isDeposed(LogHistory log, LogHistory other) {
-        return other.isEmpty()
-                && other.endOffset() > 0
+        boolean missedDeletion = other.isEmpty() ? other.endOffset() > 0 : log.startOffset() < other.startOffset();
+        return missedDeletion
                 && uncleanEpoch <= log.lastEpoch()
-                && log.lastEpoch() < other.newestEpoch();
+                && logs.values().stream()
+                        .anyMatch(witness ->
+                                witness.endOffset() == other.endOffset() && log.lastEpoch() < witness.newestEpoch());
     }
 
     /**
