@@ -25,6 +25,8 @@ final class StallWatch {
     /** For how long each leader's node has not answered, without the pauses of this process. */
     private final Map<Integer, Long> unreachedMs = new HashMap<>();
 
+    private boolean turnsWritersAway;
+
     StallWatch(int nodeId, BrokerParts parts, Dismissals dismissals) {
         this.nodeId = nodeId;
         this.parts = parts;
@@ -34,6 +36,7 @@ final class StallWatch {
     /** What to tell the controller; nothing while all is well. */
     Optional<StallReport> look(MetadataImage image, long nowMs, long elapsedMs, long stallMs) {
         Set<Path> stalled = parts.disks().findStalled(elapsedMs, stallMs);
+        turnWritersAway(parts.disks().allStalled() ? Set.of() : stalled);
         List<StallReport.Replica> replicas = stalled.isEmpty() ? List.of() : giveWay(image, stalled);
         List<Integer> unreachable = unreachable(nowMs, elapsedMs, stallMs);
         if (stalled.isEmpty()) {
@@ -45,6 +48,17 @@ final class StallWatch {
                 parts.disks().allStalled()
                         ? new StallReport(StallReport.Disks.ALL, List.of(), unreachable)
                         : new StallReport(StallReport.Disks.SOME, replicas, unreachable));
+    }
+
+    /** Writes that wait for these directories would fill the request memory, which the other directories need. */
+    private void turnWritersAway(Set<Path> stalled) {
+        if (turnsWritersAway || !stalled.isEmpty()) {
+            parts.partitions()
+                    .all()
+                    .forEach(
+                            replica -> replica.setStalled(!Collections.disjoint(stalled, replica.neededDirectories())));
+        }
+        turnsWritersAway = !stalled.isEmpty();
     }
 
     /**

@@ -47,5 +47,8 @@ public sealed interface AppendReply {
     interface Withdrawable extends Reply<AppendReply> {
         /** The actor takes the append. Returns false if it was withdrawn: its batches must not be read then. */
         boolean claim();
+
+        /** The log has the batches. Nobody reads them while the reply waits for followers or the disk. */
+        void stored();
     }
 }

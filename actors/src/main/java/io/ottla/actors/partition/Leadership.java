@@ -141,6 +141,9 @@ final class Leadership {
         } else {
             pending.awaitDisk(reply);
         }
+        if (append.reply() instanceof AppendReply.Withdrawable sender) {
+            sender.stored();
+        }
         taken++;
         progressed();
     }

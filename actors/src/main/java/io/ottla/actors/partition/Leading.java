@@ -12,6 +12,7 @@ import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.append.Rejection;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,15 @@ final class Leading extends LeaderRole {
 
     private void passed(Partition.Append append, TransactionCheck check, Errors error) {
         Errors refusal = next == null ? checkFirstSequence(append, check, error) : Errors.KAFKA_STORAGE_ERROR;
+        if (refusal == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
+                && log.behindRefused(append).isPresent()) {
+            log.refuseForNow(append, BEHIND_REFUSED);
+            return;
+        }
+        if (refusal.exception() instanceof RetriableException) {
+            log.refuseForNow(append, AppendReply.Refused.of(refusal));
+            return;
+        }
         if (refusal != Errors.NONE) {
             append.reply().complete(AppendReply.Refused.of(refusal));
             return;

@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.readers.FollowerSession;
 import io.ottla.actors.partition.readers.ReadAheads;
 import io.ottla.actors.partition.readers.ViewListener;
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
@@ -36,6 +37,7 @@ public final class PartitionHandle {
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
+    private final RefusedBatches refusedBatches = new RefusedBatches();
     private final ReadAheads readAheads = new ReadAheads(Uptime::ms);
     private volatile @Nullable Consumer<Partition.Command> mailbox;
     private volatile @Nullable PartitionView view;
@@ -53,6 +55,8 @@ public final class PartitionHandle {
     private volatile boolean everFailed;
     private volatile int supersededBy = -1;
     private volatile boolean isolated;
+    private volatile boolean stalled;
+    private volatile int stallsBegun;
     private volatile @Nullable StoreAhead storeAhead;
 
     /** A handle that has neither actor nor view yet. */
@@ -157,6 +161,32 @@ public final class PartitionHandle {
             isolated = isIsolated;
             wakeReaders();
         }
+    }
+
+    /** Whether its directory is stalled while the node has one that is well (safety rule M11). From one thread. */
+    public void setStalled(boolean isStalled) {
+        int begun = stallsBegun;
+        boolean begins = isStalled && !stalled;
+        stalled = isStalled;
+        if (begins) {
+            stallsBegun = begun + 1;
+        }
+    }
+
+    /** A mark for {@link #wasStalledSince}. */
+    public int stallMark() {
+        int begun = stallsBegun;
+        return stalled ? -1 : begun;
+    }
+
+    /** Whether it has been stalled at any time since the mark was taken. */
+    public boolean wasStalledSince(int mark) {
+        return stalled || stallsBegun != mark;
+    }
+
+    /** The batches that were refused here for now, by the actor or on their way to it. */
+    public RefusedBatches refusedBatches() {
+        return refusedBatches;
     }
 
     /** Whether it is superseded or isolated. Nobody should wait for it. */

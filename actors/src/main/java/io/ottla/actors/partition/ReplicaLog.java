@@ -37,7 +37,7 @@ final class ReplicaLog implements MirrorLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLog.class);
 
     private final Replica replica;
-    private final RefusedBatches refused = new RefusedBatches();
+    private final RefusedBatches refused;
     private final TieredLog tiered;
     private final Relocation relocation;
     private PartitionLog log;
@@ -63,6 +63,7 @@ final class ReplicaLog implements MirrorLog {
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
+        this.refused = replica.handle().refusedBatches();
         this.log = log;
         this.settings = settings;
         this.flushes = new Flushes(replica, log);

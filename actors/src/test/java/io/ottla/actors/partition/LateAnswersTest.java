@@ -18,6 +18,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
+import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.config.TierConfig;
 import io.ottla.storage.directory.LogDirectory;
@@ -40,6 +41,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers and batches that reach a replica after what they are about has changed. The simulations seldom or never get here. */
 class LateAnswersTest implements SimulatedHost.Surroundings {
@@ -134,6 +136,38 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
         tell(Partition.Append.ofCoordinator(offsets, (short) -1, 1, answers::add));
 
         assertThat(answers).containsExactly(AppendReply.Refused.of(Errors.INVALID_TXN_STATE));
+    }
+
+    @ParameterizedTest(name = "the log knows the producer: {0}")
+    @ValueSource(booleans = {false, true})
+    void aBatchBehindOneWhoseCheckFailedIsNotOutOfOrder(boolean known) {
+        lead(1, TierPointer.NONE);
+        int first = known ? 1 : 0;
+        if (known) {
+            assertThat(appendChecked(0, Errors.NONE)).isEqualTo(Errors.NONE);
+            TransactionEnd end = new TransactionEnd(new TransactionalProducer(PRODUCER, (short) 0), 0, false, false);
+            tell(Partition.Append.ofMarker(MarkerBatch.of(end, 0), false, 1, answer -> {}));
+        }
+
+        assertThat(appendChecked(first, Errors.NOT_ENOUGH_REPLICAS)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(appendChecked(first + 1, Errors.NONE)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+
+        assertThat(appendChecked(first, Errors.NONE)).isEqualTo(Errors.NONE);
+        assertThat(appendChecked(first + 1, Errors.NONE)).isEqualTo(Errors.NONE);
+    }
+
+    private Errors appendChecked(int sequence, Errors verification) {
+        List<AppendReply> answers = new ArrayList<>();
+        tell(new Partition.Append(
+                MemoryRecords.withTransactionalRecords(
+                        Compression.NONE, PRODUCER, (short) 0, sequence, new SimpleRecord(0, new byte[1])),
+                (short) 1,
+                AppendOrigin.CLIENT,
+                -1,
+                new TransactionCheck(PRODUCER, (short) 0, reply -> reply.complete(verification)),
+                Partition.Append.NO_DEADLINE,
+                answers::add));
+        return answers.get(0) instanceof AppendReply.Refused refused ? refused.error() : Errors.NONE;
     }
 
     @Test

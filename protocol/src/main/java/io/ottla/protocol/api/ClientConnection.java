@@ -25,6 +25,11 @@ public interface ClientConnection {
      */
     Cancellable schedule(Runnable task, long delayMs);
 
+    /** The same for a task that cleans up, which runs on a closed connection too. */
+    default Cancellable scheduleEvenIfClosed(Runnable task, long delayMs) {
+        return schedule(task, delayMs);
+    }
+
     /** Runs a task on the event loop when the connection closes. Any thread may cancel it. */
     default Cancellable whenClosed(Runnable task) {
         return () -> {};

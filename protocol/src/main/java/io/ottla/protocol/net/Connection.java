@@ -166,6 +166,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ClientCon
     }
 
     @Override
+    public Cancellable scheduleEvenIfClosed(Runnable task, long delayMs) {
+        return timers.scheduleEvenIfClosed(tasks.guarded(task), delayMs);
+    }
+
+    @Override
     public Cancellable whenClosed(Runnable task) {
         Runnable guarded = tasks.guarded(task);
         ChannelFutureListener listener = closed -> guarded.run();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The timers of a connection's requests. Almost all are cancelled, so they share one alarm on the event loop, which a
- * cancellation leaves set. Closing the connection cancels them, so that long waits of a disconnected client hold no memory.
+ * cancellation leaves set. Closing the connection cancels all but the lasting ones, so that long waits of a disconnected client hold no memory.
  * Thread-safe.
  */
 final class ConnectionTimers {
@@ -36,9 +36,17 @@ final class ConnectionTimers {
         this.originNanos = nanoTime.getAsLong();
     }
 
-    synchronized ClientConnection.Cancellable schedule(Runnable task, long delayMs) {
-        Timer timer = new Timer(task, now() + TimeUnit.MILLISECONDS.toNanos(Math.min(delayMs, MAX_DELAY_MS)));
-        if (!closed) {
+    ClientConnection.Cancellable schedule(Runnable task, long delayMs) {
+        return schedule(task, delayMs, false);
+    }
+
+    ClientConnection.Cancellable scheduleEvenIfClosed(Runnable task, long delayMs) {
+        return schedule(task, delayMs, true);
+    }
+
+    private synchronized Timer schedule(Runnable task, long delayMs, boolean lasting) {
+        Timer timer = new Timer(task, now() + TimeUnit.MILLISECONDS.toNanos(Math.min(delayMs, MAX_DELAY_MS)), lasting);
+        if (lasting || !closed) {
             pending.add(timer);
             ringBy(timer.dueNanos);
         }
@@ -47,8 +55,10 @@ final class ConnectionTimers {
 
     synchronized void close() {
         closed = true;
-        pending.clear();
-        clearAlarm();
+        pending.removeIf(timer -> !timer.lasting);
+        if (pending.isEmpty()) {
+            clearAlarm();
+        }
     }
 
     private void ringBy(long dueNanos) {
@@ -106,8 +116,10 @@ final class ConnectionTimers {
     private final class Timer implements ClientConnection.Cancellable {
         private final Runnable task;
         private final long dueNanos;
+        private final boolean lasting;
 
-        Timer(Runnable task, long dueNanos) {
+        Timer(Runnable task, long dueNanos, boolean lasting) {
+            this.lasting = lasting;
             this.task = task;
             this.dueNanos = dueNanos;
         }

@@ -3,6 +3,7 @@ package io.ottla.protocol.api.records;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
@@ -24,11 +25,12 @@ import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
 import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One produce request in progress. It responds once, when all partitions have replied or the request times out. It
- * keeps the request's buffer, which holds the batches, until all partitions have replied.
+ * keeps the request's buffer until each batch in it is stored or refused.
  *
  * <p>Parts are added by the event loop and completed by any thread.
  */
@@ -48,6 +50,9 @@ final class ProduceExchange {
     private static final long UNKNOWN = -1L;
     private static final int FIRST_WITH_LEADER_HINTS = 10;
 
+    private static final AppendReply.Refused STALLED = new AppendReply.Refused(
+            Errors.KAFKA_STORAGE_ERROR, "the leader's disk does not answer", List.of(), UNKNOWN);
+
     private final Broker broker;
     private final TrafficMetrics traffic;
     private final RequestContext context;
@@ -57,6 +62,7 @@ final class ProduceExchange {
     private final AtomicBoolean replied = new AtomicBoolean();
     private final RecordErrorBudget recordErrors = new RecordErrorBudget();
     private final Countdown missing;
+    private final Countdown unread;
     private final long deadlineMs;
     private volatile ClientConnection.@Nullable Cancellable timeout;
 
@@ -77,6 +83,7 @@ final class ProduceExchange {
             partitions += topic.partitionData().size();
         }
         this.missing = new Countdown(partitions + 1, this::allAnswered);
+        this.unread = new Countdown(partitions + 1, context.buffer()::release);
         context.buffer().retain();
     }
 
@@ -90,8 +97,9 @@ final class ProduceExchange {
     /** Every part has been added, and completed or sent to its partition. */
     void allSent() {
         if (!replied.get()) {
-            timeout = context.connection().schedule(this::look, LOOK_EVERY_MS);
+            lookAgain(LOOK_EVERY_MS);
         }
+        unread.came();
         missing.came();
     }
 
@@ -99,16 +107,21 @@ final class ProduceExchange {
     private void look() {
         List<Part> parts =
                 topics.stream().flatMap(topic -> topic.parts.stream()).toList();
-        parts.forEach(Part::withdrawIfSuperseded);
+        parts.forEach(Part::withdrawIfStuck);
         long leftMs = request.acks() == ACKS_ALL ? deadlineMs - Uptime.ms() : LOOK_EVERY_MS;
         if (leftMs <= 0 || parts.stream().anyMatch(Part::isSentAway)) {
             reply();
         }
-        if (!replied.get()) {
-            timeout = context.connection().schedule(this::look, Math.min(leftMs, LOOK_EVERY_MS));
+        if (!replied.get() && context.connection().isOpen()) {
+            lookAgain(Math.min(leftMs, LOOK_EVERY_MS));
         } else if (parts.stream().anyMatch(Part::awaitsItsActor)) {
-            timeout = context.connection().schedule(this::look, LOOK_EVERY_MS);
+            lookAgain(LOOK_EVERY_MS);
         }
+    }
+
+    /** The batches of a client that has gone hold memory too. */
+    private void lookAgain(long delayMs) {
+        timeout = context.connection().scheduleEvenIfClosed(this::look, delayMs);
     }
 
     /** The topic of some parts. */
@@ -137,7 +150,10 @@ final class ProduceExchange {
         private final int bytes;
         private final AtomicReference<@Nullable AppendReply> outcome = new AtomicReference<>();
         private final AtomicBoolean claimed = new AtomicBoolean();
+        private final AtomicBoolean read = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
+        private MemoryRecords batches = MemoryRecords.EMPTY;
+        private int stallMark;
 
         Part(String topic, int partition, int bytes) {
             this.topic = topic;
@@ -158,24 +174,41 @@ final class ProduceExchange {
             return deadlineMs;
         }
 
-        /** The batch goes to this replica. */
-        void goesTo(PartitionHandle target) {
+        /** The batch goes to this replica. Returns false if it is refused instead. */
+        boolean goesTo(PartitionHandle target, MemoryRecords records) {
             replica = target;
+            batches = records;
+            stallMark = target.stallMark();
+            withdrawIfStuck();
+            return !claimed.get();
         }
 
         @Override
         public boolean claim() {
-            withdrawIfSuperseded();
+            withdrawIfStuck();
             return claimed.compareAndSet(false, true);
         }
 
+        @Override
+        public void stored() {
+            if (read.compareAndSet(false, true)) {
+                unread.came();
+            }
+        }
+
         /**
-         * A batch that waits for a hung disk holds memory that the other disks need. It goes only once another replica leads, because
-         * this one could otherwise store its producer's next batch before it.
+         * A batch that waits for a hung disk holds memory that the other disks need. A stall takes all batches that wait, even if it
+         * has ended by now, so that none overtakes one of its producer's.
          */
-        private void withdrawIfSuperseded() {
-            if (replica != null && replica.isSuperseded() && claimed.compareAndSet(false, true)) {
-                complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
+        private void withdrawIfStuck() {
+            PartitionHandle target = replica;
+            boolean superseded = target != null && target.isSuperseded();
+            if (target != null
+                    && (superseded || target.wasStalledSince(stallMark))
+                    && claimed.compareAndSet(false, true)) {
+                RefusedBatches.Batch.of(batches.buffer())
+                        .ifPresent(batch -> target.refusedBatches().withdrawn(batch, Uptime.ms()));
+                complete(superseded ? AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER) : STALLED);
             }
         }
 
@@ -191,6 +224,7 @@ final class ProduceExchange {
         public void complete(AppendReply answer) {
             if (outcome.compareAndSet(null, recordErrors.within(answer))) {
                 count(answer);
+                stored();
                 missing.came();
             }
         }
@@ -213,7 +247,6 @@ final class ProduceExchange {
     }
 
     private void allAnswered() {
-        context.buffer().release();
         ClientConnection.Cancellable scheduled = timeout;
         if (scheduled != null) {
             scheduled.cancel();

@@ -157,11 +157,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             target.complete(invalid.get());
         } else if (handle.isEmpty() || handle.get().sendsClientsAway()) {
             target.complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
-        } else {
+        } else if (target.goesTo(handle.get(), (MemoryRecords) records)) {
             MemoryRecords batches = (MemoryRecords) records;
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
-            target.goesTo(handle.get());
             handle.get()
                     .tell(new Partition.Append(
                             batches,

@@ -1,9 +1,13 @@
 package io.ottla.protocol.api.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.protocol.api.DataNode;
 import io.ottla.protocol.api.RequestBuffer;
 import io.ottla.protocol.api.RequestContext;
@@ -15,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -257,21 +263,46 @@ class ProduceHandlerTest {
                 context, DataNode.produce(DataNode.TOPIC, 0, withAttributes(5)).setAcks((short) 1), answer::complete);
 
         assertThat(answer).isDone();
-        assertThat(holders.count).isZero();
+        assertThat(holders.count).hasValue(0);
+    }
+
+    /** The wait for a slow follower or a hung fsync may be long. */
+    @Test
+    void givesTheRequestsMemoryBackOnceItsBatchIsInTheLog() {
+        TestBroker broker = TestBroker.start().withOrders(List.of(1));
+        PartitionHandle replica = node.partitions().find(new TopicPartition(DataNode.TOPIC, 0));
+        replica.tell(new Partition.Lead(
+                new PartitionImage(0, List.of(1, 2), List.of(1, 2), List.of(), -1, List.of(), List.of(), 1, 5, 5)));
+        broker.partitions.add(replica);
+        Holders holders = new Holders();
+        RequestContext plain = broker.context(3);
+        RequestContext context =
+                new RequestContext(plain.version(), plain.clientId(), plain.caller(), plain.connection(), holders);
+        CompletableFuture<ProduceResponseData> answer = new CompletableFuture<>();
+
+        new ProduceHandler(broker.broker(), new TrafficMetrics())
+                .handle(
+                        context,
+                        DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a")).setTimeoutMs(600_000),
+                        answer::complete);
+
+        await().until(() -> holders.count.get() == 0);
+        assertThat(replica.view().log().logEndOffset()).isEqualTo(1);
+        assertThat(answer).isNotDone();
     }
 
     /** Counts who holds a request's memory besides the connection. */
     private static final class Holders implements RequestBuffer {
-        private int count;
+        private final AtomicInteger count = new AtomicInteger();
 
         @Override
         public void retain() {
-            count++;
+            count.incrementAndGet();
         }
 
         @Override
         public void release() {
-            count--;
+            count.decrementAndGet();
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -26,6 +27,8 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -179,15 +182,7 @@ class SickLeaderTest {
                 VERSION,
                 DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a")).setTimeoutMs(LONG_MS));
         hangs.join();
-        ProduceRequestData waiting =
-                DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("b")).setTimeoutMs(LONG_MS);
-        // The refusal of an unknown partition shows that the batch before it has been sent to the leader.
-        waiting.topicData()
-                .iterator()
-                .next()
-                .partitionData()
-                .add(new ProduceRequestData.PartitionProduceData().setIndex(9));
-        client.send(VERSION, waiting);
+        client.send(VERSION, withUnknownPartition(DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("b"))));
         await().until(() -> node.metrics.traffic().total().produceRequests() > 0);
 
         leader().supersede(1);
@@ -198,6 +193,64 @@ class SickLeaderTest {
         leader().tell(new Partition.DescribeProducers(drained::complete));
         drained.join();
         assertThat(leader().view().log().logEndOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void noBatchOfAProducerOvertakesOneThatAStallHasRefused() {
+        leader().setStalled(true);
+        assertThat(List.of(writeInSequence(0), writeInSequence(1))).containsOnly(Errors.KAFKA_STORAGE_ERROR);
+        assertThat(write(1)).isEqualTo(Errors.NONE);
+
+        leader().setStalled(false);
+
+        assertThat(writeInSequence(2)).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(List.of(writeInSequence(0), writeInSequence(1), writeInSequence(2)))
+                .containsOnly(Errors.NONE);
+        assertThat(leader().view().log().logEndOffset()).isEqualTo(6);
+    }
+
+    private Errors writeInSequence(int sequence) {
+        MemoryRecords batch = MemoryRecords.withIdempotentRecords(
+                Compression.NONE, 7, (short) 0, sequence, new SimpleRecord(System.currentTimeMillis(), new byte[1]));
+        return error(client.ask(VERSION, DataNode.produce(DataNode.TOPIC, 0, batch)));
+    }
+
+    @ParameterizedTest(name = "its client has gone: {0}")
+    @ValueSource(booleans = {false, true})
+    void aStallWithdrawsTheBatchesThatWait(boolean clientGoes) {
+        CompletableFuture<Boolean> hangs = new CompletableFuture<>();
+        disk.beforeNext(FileAccess.WRITE, ".log", file -> {
+            hangs.complete(true);
+            diskWorks.join();
+        });
+        consumer.send(
+                VERSION,
+                DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a")).setTimeoutMs(LONG_MS));
+        hangs.join();
+        client.send(VERSION, withUnknownPartition(DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("b"))));
+        await().until(() -> node.metrics.traffic().total().produceRequests() == 1);
+        if (clientGoes) {
+            client.close();
+        }
+
+        leader().setStalled(true);
+
+        await().until(() -> node.metrics.traffic().total().produceRequests() == 2);
+        leader().setStalled(false);
+        diskWorks.complete(true);
+        assertThat(error(consumer.receive(ApiKeys.PRODUCE, VERSION))).isEqualTo(Errors.NONE);
+        node.write(0, 1);
+        assertThat(leader().view().log().logEndOffset()).isEqualTo(5);
+    }
+
+    /** The refusal of the unknown partition shows that the batch before it has been sent to its leader. */
+    private static ProduceRequestData withUnknownPartition(ProduceRequestData request) {
+        request.topicData()
+                .iterator()
+                .next()
+                .partitionData()
+                .add(new ProduceRequestData.PartitionProduceData().setIndex(9));
+        return request.setTimeoutMs(LONG_MS);
     }
 
     @Test
