@@ -50,7 +50,7 @@ final class StallWatch {
                         : new StallReport(StallReport.Disks.SOME, replicas, unreachable));
     }
 
-    /** Writes that wait for these directories would fill the request memory, which the other directories need. */
+    /** Records that wait for these directories would fill the memory that the other directories need. */
     private void turnWritersAway(Set<Path> stalled) {
         if (turnsWritersAway || !stalled.isEmpty()) {
             parts.partitions()

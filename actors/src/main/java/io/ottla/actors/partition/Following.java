@@ -143,7 +143,9 @@ final class Following extends OnlineReplica {
         if (answer.feed() != feed) {
             return this;
         }
-        feed.answerReceived();
+        if (!feed.answerReceived()) {
+            return guarded(this::fetchOnceSafe);
+        }
         EpochEndOffset diverging = answer.diverging();
         if (diverging != null) {
             return align(FollowerState.onDivergence(ownLog(), diverging));

@@ -37,8 +37,12 @@ public interface LeaderFeed {
     /**
      * Reports that the follower has taken the next answer from its mailbox. While an answer with records is still in the mailbox, the feed
      * keeps its buffer and ignores every call except {@link #close}.
+     *
+     * @return false if the feed has taken the buffer back during a stall. The follower must not read the answer, and fetches again
      */
-    default void answerReceived() {}
+    default boolean answerReceived() {
+        return true;
+    }
 
     /** Fetches from here on; also tells the leader how far this replica is. */
     void fetch(FetchFrom from);

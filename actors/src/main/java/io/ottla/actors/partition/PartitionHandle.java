@@ -173,6 +173,11 @@ public final class PartitionHandle {
         }
     }
 
+    /** What was {@link #setStalled set} last. */
+    public boolean isStalled() {
+        return stalled;
+    }
+
     /** A mark for {@link #wasStalledSince}. */
     public int stallMark() {
         int begun = stallsBegun;

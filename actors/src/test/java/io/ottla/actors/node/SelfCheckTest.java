@@ -142,18 +142,14 @@ class SelfCheckTest {
                 .contains(
                         new StallReport(StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 0)), List.of()));
         assertThat(warnings()).singleElement().asString().contains("writing /first/", "for 7 s");
-        assertThat(List.of(refusesWrites(0), refusesWrites(1))).containsExactly(true, false);
+        assertThat(List.of(replica(0).isStalled(), replica(1).isStalled())).containsExactly(true, false);
         diskWorks.complete(true);
         await().until(() -> {
             run(500);
             return contact.stalls().isEmpty();
         });
         assertThat(warnings()).isEmpty();
-        assertThat(refusesWrites(0)).isFalse();
-    }
-
-    private boolean refusesWrites(int partition) {
-        return replica(partition).wasStalledSince(replica(partition).stallMark());
+        assertThat(replica(0).isStalled()).isFalse();
     }
 
     @Test

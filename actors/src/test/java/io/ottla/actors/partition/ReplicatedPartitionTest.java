@@ -78,6 +78,18 @@ class ReplicatedPartitionTest {
     }
 
     @Test
+    void aFollowerDoesNotReadRecordsThatWereWithdrawnAndFetchesThemAgain() throws Exception {
+        start(LogConfig.DEFAULT, 1);
+        follow(1);
+        Recorded feed = (Recorded) wish().feed();
+        feed.hasWithdrawn = true;
+
+        answer(feed, batches(0, 1, "a"), 0);
+
+        assertThat(wish().from().offset()).isZero();
+    }
+
+    @Test
     void asksItsLeaderFromTheEndOfItsLogOn() throws Exception {
         start(LogConfig.DEFAULT, 1);
 
@@ -351,9 +363,15 @@ class ReplicatedPartitionTest {
 
     private final class Recorded implements LeaderFeed {
         private final int leader;
+        private volatile boolean hasWithdrawn;
 
         Recorded(int leader) {
             this.leader = leader;
+        }
+
+        @Override
+        public boolean answerReceived() {
+            return !hasWithdrawn;
         }
 
         @Override

@@ -83,8 +83,9 @@ public final class SimulatedFeed implements LeaderFeed {
     }
 
     @Override
-    public void answerReceived() {
+    public boolean answerReceived() {
         recordsInMailbox &= --answersInMailbox > 0;
+        return true;
     }
 
     @Override

@@ -230,6 +230,7 @@ final class FetchLoop extends NodeLoop<Delivery> {
         @Override
         public void onTimer(Object timer) {
             if (timer == Timer.SILENCE) {
+                plan.withdrawFromStalled();
                 failIfSilent();
                 fetchIfDue();
             } else if (timer == Timer.RETRY) {

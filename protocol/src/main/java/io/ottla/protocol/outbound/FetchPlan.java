@@ -112,6 +112,13 @@ final class FetchPlan {
         return appending > 0;
     }
 
+    /** Takes back the records that stalled followers have not got to. */
+    void withdrawFromStalled() {
+        if (isAppending()) {
+            places.values().forEach(FollowedPartition::withdrawIfStalled);
+        }
+    }
+
     /** A follower wants something. */
     void take(FollowedPartition place, Wish wish, long nowMs, long longestPauseMs) {
         Name name = Name.of(place);

@@ -33,6 +33,8 @@ final class FollowedPartition implements LeaderFeed {
 
     private volatile @Nullable FetchTrouble refusal;
     private volatile long handedOverMs = NOT_HANDED_OVER;
+    private volatile long withdrawnAnswer;
+
     private State state = State.SILENT;
     private @Nullable FetchFrom from;
     private long answersSent;
@@ -86,8 +88,8 @@ final class FollowedPartition implements LeaderFeed {
     }
 
     @Override
-    public void answerReceived() {
-        answersReceived.incrementAndGet();
+    public boolean answerReceived() {
+        return answersReceived.incrementAndGet() != withdrawnAnswer;
     }
 
     @Override
@@ -203,6 +205,17 @@ final class FollowedPartition implements LeaderFeed {
         frame = memory;
         answersSent++;
         follower.tell(answer);
+    }
+
+    /** Records that wait for a stalled directory hold memory that the other directories need (safety rule M11). */
+    void withdrawIfStalled() {
+        if (frame != null && follower.isStalled()) {
+            // Each side writes before it reads, so the follower never reads a released frame.
+            withdrawnAnswer = answersSent;
+            if (answersReceived.get() < answersSent) {
+                releaseFrame();
+            }
+        }
     }
 
     /** Tells the follower the leader's watermark and log start, while it waits for records. */

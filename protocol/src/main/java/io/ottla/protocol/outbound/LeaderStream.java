@@ -111,6 +111,7 @@ final class LeaderStream extends NodeStream {
             // The actor system ends, and what was set for later with it.
             return;
         }
+        plan.withdrawFromStalled();
         if (!NodeConnections.open(context, carrier, node, new FetchLoop(this))) {
             // Its registration is on the way, or it is gone for good: what followers leave must not wait for it.
             noteTrouble(nowMs(), "the leader's node is not registered");

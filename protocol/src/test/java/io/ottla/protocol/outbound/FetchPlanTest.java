@@ -38,11 +38,11 @@ class FetchPlanTest {
     /** A follower, and what its actor was told. */
     private static final class Follows {
         private final TestInbox<Partition.Command> told = TestInbox.create();
+        private final PartitionHandle handle;
         private final FollowedPartition place;
 
         Follows(int partition) {
-            PartitionHandle handle =
-                    new PartitionHandle(new TopicIdPartition(TOPIC, new TopicPartition("orders", partition)));
+            handle = new PartitionHandle(new TopicIdPartition(TOPIC, new TopicPartition("orders", partition)));
             handle.bind(told.getRef());
             place = new FollowedPartition(stream -> {}, Optional::empty, handle, 4);
         }
@@ -100,6 +100,32 @@ class FetchPlanTest {
         fetch(zero, 11);
         assertThat(buffers.usedBytes()).isZero();
         assertThat(offsets(next())).containsExactly(11L);
+    }
+
+    @Test
+    void takesTheRecordsOfAStalledFollowerBackUnlessItReadsThem() {
+        plan.startSession();
+        fetch(zero, 10);
+        fetch(one, 20);
+        next();
+        answer(0, records(1));
+        long ofOne = buffers.usedBytes();
+        answer(0, records(0));
+        assertThat(one.place.answerReceived()).isTrue();
+        plan.withdrawFromStalled();
+        assertThat(buffers.usedBytes()).isGreaterThan(ofOne);
+
+        zero.handle.setStalled(true);
+        one.handle.setStalled(true);
+        plan.withdrawFromStalled();
+
+        assertThat(buffers.usedBytes()).isPositive().isEqualTo(ofOne);
+        zero.handle.setStalled(false);
+        assertThat(zero.place.answerReceived()).isFalse();
+        fetch(zero, 10);
+        assertThat(offsets(next())).containsExactly(10L);
+        answer(1, records(0));
+        assertThat(zero.place.answerReceived()).isTrue();
     }
 
     @Test
