@@ -42,7 +42,8 @@ public final class DetachedSegment {
                 LeaderEpochs.EMPTY,
                 new Truncations(),
                 null,
-                List.of());
+                List.of(),
+                CopiedGaps.NONE);
     }
 
     /**

@@ -180,7 +180,7 @@ public final class LogCompaction {
         forceWhatWasRead();
         TransactionTracker transactions = new TransactionTracker(aborted, from);
         CompactionFilter filter = new CompactionFilter(
-                nowMs, stampMs + config.deleteRetentionMs(), !keepsDeletions, map, transactions, producers);
+                nowMs, stampMs + config.deleteRetentionMs(), from, !keepsDeletions, map, transactions, producers);
         SegmentRewrite rewrite = new SegmentRewrite(
                 context, directory, suffix, config, scan, pace, filter, transactions, records, options.bufferBytes());
         return replaceAll(rewrite, filter, map, end, owner);

@@ -76,18 +76,23 @@ public final class LogCuts {
         });
     }
 
-    /** Whether a compaction may have removed records below this offset, because of records from there on. */
-    public boolean mayLoseKeys(long offset) {
-        // The checkpoint is written only when a compaction ends.
-        long compactedTo = Math.max(
-                log.segments.active().baseOffset(), log.context.checkpoints().cleanedTo(log.partition));
-        return log.config.isCompacted() && offset > log.startOffset && offset < compactedTo;
+    /** Comes before a follower appends batches with gaps. With {@link CopiedGaps#NONE} the log counts as whole. */
+    public void noteGaps(CopiedGaps gaps) {
+        log.setGaps(gaps);
+        log.publish();
     }
 
-    /** Sets the whole log aside, so that it is copied again. */
-    public void setAside(String why, long nowMs) {
+    /**
+     * Sets the whole log aside, so that it is copied again.
+     *
+     * @param isLastCopy whether it may have committed records that its leader lacks. The node then warns
+     */
+    public void setAside(String why, boolean isLastCopy, long nowMs) {
         try {
-            new LogTruncation(log, keep(why, nowMs)).restartAt(log.startOffset);
+            KeptRecords kept = isLastCopy
+                    ? KeptRecords.ofCutTail(log.context, log.partition, log.directory, why, nowMs)
+                    : keep(why, nowMs);
+            new LogTruncation(log, kept).restartAt(log.startOffset);
         } catch (IOException failure) {
             throw log.failed("setting the log aside", failure);
         }

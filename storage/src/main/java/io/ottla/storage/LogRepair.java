@@ -156,7 +156,7 @@ public final class LogRepair {
     }
 
     /**
-     * Reads from another replica the committed records that a new copy of this damaged log would give up. Only a replica that serves
+     * Reads from another replica the committed records that a new copy of this damaged or outdated log would give up. Only a replica that serves
      * them all may be copied: one that knows of no damage may just not have looked.
      *
      * @param from where an earlier call for this replica has stopped
@@ -164,7 +164,11 @@ public final class LogRepair {
      */
     public OptionalLong findLacking(Source source, long from) {
         LogView view = log.view();
-        long next = Math.max(from, LogCuts.copiedFrom(view, log.config).orElse(view.highWatermark()));
+        long next = Math.max(
+                from,
+                log.config.isCompacted()
+                        ? view.localStartOffset()
+                        : LogCuts.copiedFrom(view, log.config).orElse(view.highWatermark()));
         while (next < view.highWatermark()) {
             ByteBuffer batches = source.read(next);
             pace.moved(batches.remaining());

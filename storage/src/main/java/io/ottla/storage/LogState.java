@@ -44,6 +44,7 @@ final class LogState {
     private LeaderEpochs epochs;
     private TieredView.@Nullable Link tier;
     private boolean epochsUnwritten;
+    private CopiedGaps gaps = CopiedGaps.NONE;
     private long replacements;
     private volatile LogView view;
 
@@ -84,6 +85,7 @@ final class LogState {
         LogLoader loader = new LogLoader(context, opening, config, nowMs);
         LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
         LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
+        log.gaps = CopiedGaps.read(context.disk(), log.directory);
         if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
             // What was written before the crash may never have been forced.
             log.flush.namesChanged();
@@ -223,6 +225,21 @@ final class LogState {
         epochsUnwritten = true;
     }
 
+    /** Stores the gaps, and puts them in force unless the disk is full. Only the first note of a copy waits for the disk. */
+    void setGaps(CopiedGaps next) {
+        try {
+            if (!next.equals(gaps)) {
+                next.write(
+                        context.disk(),
+                        directory,
+                        endOffset >= gaps.replacedBelow() && endOffset < next.replacedBelow());
+                gaps = next;
+            }
+        } catch (IOException failure) {
+            failUnlessOutOfSpace("noting the copied gaps", failure);
+        }
+    }
+
     /** A number that no other replacement of segments in this log has. */
     long nextReplacement() {
         replacements++;
@@ -264,6 +281,7 @@ final class LogState {
                 epochs,
                 truncations,
                 tier,
-                sealed.holesFrom(startOffset));
+                sealed.holesFrom(startOffset),
+                gaps);
     }
 }

@@ -130,6 +130,7 @@ final class LogTruncation {
         if (!left.isEmpty()) {
             log.sealed.replace(left, left, log.segments);
         }
+        log.setGaps(CopiedGaps.NONE);
         finish();
     }
 

@@ -32,6 +32,7 @@ public final class LogView {
     private final long truncations;
     private final TieredView.@Nullable Link tier;
     private final List<Hole> holes;
+    private final CopiedGaps gaps;
 
     LogView(
             long localStartOffset,
@@ -43,7 +44,9 @@ public final class LogView {
             LeaderEpochs epochs,
             Truncations truncations,
             TieredView.@Nullable Link tier,
-            List<Hole> holes) {
+            List<Hole> holes,
+            CopiedGaps gaps) {
+        this.gaps = gaps;
         this.holes = holes;
         this.localStartOffset = localStartOffset;
         this.tier = tier;
@@ -69,6 +72,11 @@ public final class LogView {
     /** First offset that may be read from the disk. The records between the log start and this are in tiered storage. */
     public long localStartOffset() {
         return localStartOffset;
+    }
+
+    /** The copied gaps, as long as the log lacks records that have replaced theirs. */
+    public Optional<CopiedGaps> openGaps() {
+        return logEndOffset < gaps.replacedBelow() ? Optional.of(gaps) : Optional.empty();
     }
 
     /** Present if the log's topic is tiered. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a partition's folder, sorted into segments; what earlier deletions left over is deleted. */
 final class SegmentInventory {
-    private static final Set<String> KEPT = Set.of(SealedSegmentsFile.NAME, UnforcedCut.NAME);
+    private static final Set<String> KEPT = Set.of(SealedSegmentsFile.NAME, UnforcedCut.NAME, CopiedGaps.NAME);
     private static final String LOST_INDEX = SegmentFiles.TRANSACTION_INDEX + SegmentFiles.LOST;
 
     private final LogContext context;

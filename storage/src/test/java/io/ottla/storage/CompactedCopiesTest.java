@@ -28,6 +28,8 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy of a compacted log has gaps where other logs have none. Whatever its topic's policy is today, a crash takes no record of it. */
 class CompactedCopiesTest {
@@ -99,6 +101,69 @@ class CompactedCopiesTest {
         assertThat(copy.view().endOffsetAsLeader(1, 3))
                 .as("consumers and links have only committed records")
                 .isEqualTo(new EpochEndOffset(1, firstBatch));
+    }
+
+    /** A third replica may copy the old value before the compaction, and reach the tombstone's place after it. */
+    @Test
+    void aTombstoneWithACopiedHorizonOutlastsTheCompactionThatRemovesItsValue() {
+        put(original, "closed", "open");
+        PartitionLog copy = Fixture.newLog(COMPACTED);
+        copyAsFollower(copy, Integer.MAX_VALUE);
+        put(original, "closed", null);
+        seal(original);
+        compact(original, NOW);
+        copyAsFollower(copy, Integer.MAX_VALUE);
+        copy.startLeaderEpoch(3);
+        long beyondHorizon = NOW + 2 * COMPACTED.deleteRetentionMs();
+
+        seal(copy);
+        compact(copy, beyondHorizon);
+        assertThat(records(copy.view()))
+                .filteredOn(kept -> "closed".equals(kept.key()))
+                .singleElement()
+                .extracting(Kept::value)
+                .isNull();
+
+        seal(copy);
+        compact(copy, beyondHorizon);
+        assertThat(records(copy.view())).noneMatch(kept -> "closed".equals(kept.key()));
+    }
+
+    @Test
+    void theNoteOfCopiedGapsOutlastsAPowerFailureAndAMoveButNotItsLog() {
+        InMemoryDisk disk = new InMemoryDisk();
+        CopiedGaps gaps = new CopiedGaps(original.view().logEndOffset(), 7);
+        PartitionLog begun = Fixture.open(Fixture.directory(disk), SMALL);
+        Fixture.flush(begun);
+        begun.cuts().noteGaps(gaps);
+        copyAsFollower(begun, 1);
+        disk.powerGone();
+
+        PartitionLog copy = Fixture.open(Fixture.directory(disk), SMALL);
+        assertThat(copy.view().openGaps()).contains(gaps);
+        PartitionLog moved = Fixture.newLog(SMALL);
+        moved.takeOverFrom(copy, NOW);
+        assertThat(moved.view().openGaps()).contains(gaps);
+        copyAsFollower(copy, Integer.MAX_VALUE);
+        assertThat(copy.view().openGaps()).isEmpty();
+
+        copy.cuts().setAside("it is wrong", false, NOW);
+        disk.processGone();
+        assertThat(Fixture.open(Fixture.directory(disk), SMALL).view().openGaps())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "900 0 1\n", "\0\0\0\0", "99999999999999999999 0 1\n"})
+    void aDamagedNoteTellsOfNoGaps(String text) {
+        InMemoryDisk disk = new InMemoryDisk();
+        Fixture.open(Fixture.directory(disk), SMALL).cuts().noteGaps(new CopiedGaps(100, 0));
+        disk.processGone();
+
+        disk.setContent(Fixture.ROOT.resolve(PARTITION.toString()).resolve(CopiedGaps.NAME), Fixture.bytes(text));
+
+        assertThat(Fixture.open(Fixture.directory(disk), SMALL).view().openGaps())
+                .isEmpty();
     }
 
     @Test

@@ -64,7 +64,7 @@ final class Repairs {
         long nowMs = Uptime.ms();
         calmUntilMs.values().removeIf(untilMs -> nowMs >= untilMs);
         List.copyOf(retries.keySet()).stream()
-                .filter(replica -> CheckTools.holes(replica).isEmpty())
+                .filter(replica -> !needsOthers(replica))
                 .forEach(this::forget);
         failedToCompact.removeIf(replica ->
                 replica.view() == null || !replica.work().compaction().isFailing());
@@ -80,11 +80,15 @@ final class Repairs {
                         () -> checkAll(replica, CheckTools.segments(replica).keySet())));
             }
             Retry retry = retries.get(replica);
-            if (!CheckTools.holes(replica).isEmpty() && (retry == null || nowMs >= retry.dueMs())) {
+            if (needsOthers(replica) && (retry == null || nowMs >= retry.dueMs())) {
                 jobs.add(guarded(replica, () -> repair(replica)));
             }
         }
         return jobs;
+    }
+
+    private static boolean needsOthers(PartitionHandle replica) {
+        return !CheckTools.holes(replica).isEmpty() || replica.work().awaitsProof();
     }
 
     private void forget(PartitionHandle whole) {
@@ -136,7 +140,7 @@ final class Repairs {
         }
     }
 
-    /** The damaged log may hold the last copy of records, so it asks to be copied only when its leader has served them all. */
+    /** The log may hold the last copy of records, so it asks to be copied only when its leader has served them all. */
     private void proveLeader(PartitionHandle replica, LogRepair repair) {
         int leader = replica.in(metadata.image()).map(PartitionImage::leader).orElse(PartitionImage.NO_LEADER);
         if (leader == replica.work().wholeSource()) {

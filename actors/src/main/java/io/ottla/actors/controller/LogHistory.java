@@ -1,6 +1,7 @@
 package io.ottla.actors.controller;
 
 import io.ottla.storage.EpochStart;
+import io.ottla.storage.LogView;
 import java.util.List;
 
 /**
@@ -11,9 +12,15 @@ import java.util.List;
  * @param newestEpoch the last epoch in which the replica has taken a record or led, even if the log is empty now; -1 if unknown
  * @param startOffset the records below it are deleted
  * @param highWatermark what the replica knows to be committed; after a crash that is an older one
+ * @param lacksKeys whether it is an unfinished copy of a compacted log, with gaps whose newer records it lacks
  */
 public record LogHistory(
-        List<EpochStart> epochs, int newestEpoch, long startOffset, long endOffset, long highWatermark) {
+        List<EpochStart> epochs,
+        int newestEpoch,
+        long startOffset,
+        long endOffset,
+        long highWatermark,
+        boolean lacksKeys) {
     /** Keeps the report of many partitions within one message. */
     private static final int MAX_EPOCHS = 32;
 
@@ -25,6 +32,21 @@ public record LogHistory(
 
     /** The history of a log with these epochs, some of which may have no record. */
     public static LogHistory of(List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark) {
+        return of(epochs, startOffset, endOffset, highWatermark, false);
+    }
+
+    /** The history of this log. */
+    public static LogHistory of(LogView log) {
+        return of(
+                log.epochStarts(),
+                log.logStartOffset(),
+                log.logEndOffset(),
+                log.highWatermark(),
+                log.openGaps().isPresent());
+    }
+
+    private static LogHistory of(
+            List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark, boolean lacksKeys) {
         List<EpochStart> written =
                 epochs.stream().filter(start -> start.offset() < endOffset).toList();
         return new LogHistory(
@@ -32,7 +54,8 @@ public record LogHistory(
                 epochs.isEmpty() ? NO_EPOCH : epochs.get(epochs.size() - 1).epoch(),
                 startOffset,
                 endOffset,
-                highWatermark);
+                highWatermark,
+                lacksKeys);
     }
 
     /** The epoch of the last record; -1 without records. */

@@ -24,6 +24,7 @@ public final class ReplicaWork {
     private final AtomicLong suspect = new AtomicLong(-1);
 
     private volatile boolean unfillable;
+    private volatile boolean awaitsProof;
     private volatile int wholeSource = NO_SOURCE;
 
     /** A read at this offset failed, or its records were of no use. The segment is checked within a second. */
@@ -46,7 +47,16 @@ public final class ReplicaWork {
         unfillable = isUnfillable;
     }
 
-    /** The node that has served intact all the records that a new copy of the damaged log would give up, or {@link #NO_SOURCE}. */
+    /** Whether an outdated log is to be copied again, once its leader is its {@link #wholeSource}. */
+    public boolean awaitsProof() {
+        return awaitsProof;
+    }
+
+    public void awaitsProof(boolean awaits) {
+        awaitsProof = awaits;
+    }
+
+    /** The node that has served intact all the records that a new copy of the log would give up, or {@link #NO_SOURCE}. */
     public int wholeSource() {
         return wholeSource;
     }

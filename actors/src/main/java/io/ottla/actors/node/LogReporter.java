@@ -61,8 +61,6 @@ record LogReporter(NodeIdentity identity) {
 
     /** A log that may have only the tail must not pass for the more complete. So it reports neither epochs nor a deletion. */
     private static LogHistory historyOf(LogView log, boolean mayLackStart) {
-        return mayLackStart
-                ? LogHistory.of(List.of(), 0, log.logEndOffset(), log.highWatermark())
-                : LogHistory.of(log.epochStarts(), log.logStartOffset(), log.logEndOffset(), log.highWatermark());
+        return mayLackStart ? LogHistory.of(List.of(), 0, log.logEndOffset(), log.highWatermark()) : LogHistory.of(log);
     }
 }

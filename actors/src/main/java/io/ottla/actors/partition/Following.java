@@ -166,6 +166,8 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
+            } else if (role != null && log.awaitsProof(role.partition(), answer.records())) {
+                keepOldLog(answer.logStartOffset());
             } else if (role != null
                     && log.giveUpIfOutdated(role.partition(), answer.records(), answer.highWatermark())) {
                 publish();
@@ -174,6 +176,16 @@ final class Following extends OnlineReplica {
                 take(answer);
             }
         });
+    }
+
+    /** The old log may be the only intact copy of its records (safety rule R11). */
+    private void keepOldLog(long leaderStart) {
+        log.followLogStart(Math.min(leaderStart, log.view().highWatermark()));
+        publish();
+        noteTrouble(
+                "the log is older than delete.retention.ms, and is copied again once its leader has served all records intact;"
+                        + " if the leader is damaged, this log may repair it: see docs/compaction.md");
+        feed.fetchLater(position());
     }
 
     private int missedElection() {

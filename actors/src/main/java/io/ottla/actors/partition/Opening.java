@@ -80,7 +80,7 @@ final class Opening implements Role {
         Partition.Command role = replica.wanted().role().orElse(null);
         if (role instanceof Partition.Follow follow) {
             int epoch = follow.partition().leaderEpoch();
-            return new Following(replica, log, epoch - 1).onFollow(follow);
+            return new Following(replica, log, epoch - 1).receive(follow);
         }
         int epoch = role instanceof Partition.Lead lead ? lead.partition().leaderEpoch() : -1;
         return new Following(replica, log, epoch);

@@ -13,6 +13,7 @@ import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.ServiceTransactions;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
+import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.LogMend;
 import io.ottla.storage.LogView;
@@ -53,8 +54,8 @@ final class ReplicaLog implements MirrorLog {
     /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
     private boolean copyOrdered;
 
-    /** Whether the log may have missed deletions, and has not been in sync since. Null before its first role under a leader. */
-    private @Nullable Boolean outdated;
+    /** How old a compacted log's newest records were at its first role under a leader; 0 once it cannot have missed deletions. */
+    private @Nullable Long idleMs;
 
     private final FirstCopy firstCopy = new FirstCopy();
 
@@ -173,16 +174,20 @@ final class ReplicaLog implements MirrorLog {
 
     /** Cuts a follower's log where it differs from its leader's. Only one that no election counts on may give up more. */
     void alignAt(long offset, boolean missedElection) {
-        if (missedElection && offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
+        LogView view = log.view();
+        if (missedElection && config().isCompacted() && offset > view.logStartOffset() && offset < committedTo()) {
             setAside(
-                    "its leader lacks records that may have replaced older ones in a compaction, so the log is copied again");
+                    "its leader lacks the offsets from " + offset + " to " + (view.logEndOffset() - 1)
+                            + ", which may be committed and may have replaced older records, so the log is copied again",
+                    true);
         } else {
             truncateTo(offset);
         }
     }
 
-    private void setAside(String why) {
-        log.cuts().setAside(why, replica.nowMs());
+    private void setAside(String why, boolean isLastCopy) {
+        forgetAge();
+        log.cuts().setAside(why, isLastCopy, replica.nowMs());
         cutCopy();
     }
 
@@ -194,6 +199,7 @@ final class ReplicaLog implements MirrorLog {
 
     @Override
     public void restartAt(long offset) {
+        forgetAge();
         log.cuts().restartAt(offset, committedTo(), replica.nowMs());
         tiered.emptied();
         cutCopy();
@@ -210,6 +216,7 @@ final class ReplicaLog implements MirrorLog {
 
     /** Deletes the log, of which the leader has all and more, to copy it from this offset on. */
     void copyAgainFrom(long offset) {
+        forgetAge();
         log.truncateFullyAndStartAt(offset);
         tiered.emptied();
         cutCopy();
@@ -219,53 +226,77 @@ final class ReplicaLog implements MirrorLog {
     void decided(PartitionImage partition) {
         // Without a leader it is open whether this log will count.
         if (partition.hasLeader()) {
-            boolean isFirst = outdated == null && config().isCompacted();
-            if (isFirst) {
-                firstCopy.opened(partition, replica.nodeId(), new FollowerLogView(log.view()).lastEpoch());
+            if (idleMs == null) {
+                boolean hasOldRecords = config().isCompacted() && log.view().sizeInBytes() > 0;
+                idleMs = hasOldRecords ? replica.nowMs() - log.cuts().newestMs() : 0;
             }
-            long idleMs = isFirst ? replica.nowMs() - log.cuts().newestMs() : Long.MAX_VALUE;
-            outdated = !Boolean.FALSE.equals(outdated)
-                    && log.view().sizeInBytes() > 0
-                    && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
+            if (!isOutdated(partition)) {
+                forgetAge();
+            }
+            if (partition.leader() == replica.nodeId() && log.view().openGaps().isPresent()) {
+                log.cuts().noteGaps(CopiedGaps.NONE);
+            }
         }
         copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
                 && partition.leader() == replica.handle().work().wholeSource();
         counted = !partition.emptied().contains(replica.nodeId());
     }
 
+    private boolean isOutdated(PartitionImage partition) {
+        return idleMs != null && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
+    }
+
+    private void forgetAge() {
+        idleMs = 0L;
+        replica.handle().work().awaitsProof(false);
+    }
+
+    /** Whether these batches would make it give the log up, and their leader has not yet shown that it has all records intact. */
+    boolean awaitsProof(PartitionImage partition, MemoryRecords batches) {
+        boolean awaits = isOutdated(partition)
+                && Losses.isCompacted(batches, log.view().logEndOffset())
+                && replica.handle().work().wholeSource() != partition.leader();
+        replica.handle().work().awaitsProof(awaits);
+        return awaits;
+    }
+
     /** Gives the log up if these batches of its leader show that it may have missed deletions. Returns whether it did. */
     boolean giveUpIfOutdated(PartitionImage partition, MemoryRecords batches, long leaderHighWatermark) {
+        if (!config().isCompacted()) {
+            return false;
+        }
         long end = log.view().logEndOffset();
         long start = log.view().logStartOffset();
-        if (config().isCompacted()) {
-            firstCopy.takes(partition.uncleanEpoch(), end, batches, leaderHighWatermark);
-        }
-        if (config().isCompacted()
-                && firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)) {
+        if (firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)) {
             LOG.info(
                     "{}: copying the compacted log again, because its leader has changed during the copy",
                     replica.handle().id());
             copyAgainFrom(start);
             return true;
         }
-        if (!Boolean.TRUE.equals(outdated)) {
-            return false;
-        }
         // After a crash of all replicas the leader's watermark is an old one, and does not tell who has caught up.
-        boolean givesUp = Losses.isCompacted(batches, end);
-        outdated = !givesUp;
-        if (givesUp) {
+        if (isOutdated(partition) && Losses.isCompacted(batches, end)) {
             setAside(
-                    "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again");
+                    "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again",
+                    false);
+            return true;
         }
-        return givesUp;
+        if (end < leaderHighWatermark && Losses.isCompacted(batches, end)) {
+            long known = log.view().openGaps().map(CopiedGaps::replacedBelow).orElse(0L);
+            log.cuts().noteGaps(new CopiedGaps(Math.max(known, leaderHighWatermark), partition.uncleanEpoch()));
+        }
+        return false;
     }
 
     /** Only before the first fetch of a leader epoch. After that the replica may be joining the ISR. */
     void giveUpVoidGaps(PartitionImage partition) {
-        if (firstCopy.mayLackKeys(partition, replica.nodeId())) {
+        if (log.view()
+                .openGaps()
+                .filter(open -> Losses.mayLackKeys(partition, replica.nodeId(), open))
+                .isPresent()) {
             setAside(
-                    "an unclean election has come before the copy of this compacted log was whole, so it is copied again");
+                    "an unclean election has come before the copy of this compacted log was whole, so it is copied again",
+                    false);
         }
     }
 
@@ -281,6 +312,7 @@ final class ReplicaLog implements MirrorLog {
             log.cuts().giveUpLostStart();
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {
             log.cuts().cutDamage(replica.nowMs());
+            forgetAge();
             replica.handle().work().unfillable(false);
             replica.handle().work().wholeSource(ReplicaWork.NO_SOURCE);
             cutCopy();

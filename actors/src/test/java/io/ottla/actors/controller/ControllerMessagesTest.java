@@ -181,7 +181,7 @@ class ControllerMessagesTest {
                                         TOPIC,
                                         1,
                                         4,
-                                        Optional.of(new LogHistory(List.of(new EpochStart(2, 5)), 3, 5, 9, 7))))),
+                                        Optional.of(new LogHistory(List.of(new EpochStart(2, 5)), 3, 5, 9, 7, true))))),
                 new BrokerLink.Seen(true));
     }
 

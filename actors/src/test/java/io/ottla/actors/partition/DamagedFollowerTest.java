@@ -2,10 +2,13 @@ package io.ottla.actors.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.Fixture;
+import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.config.CleanupPolicy;
@@ -16,6 +19,7 @@ import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a replica gives up a damaged log (safety rules R11 and R12). Each of the log's three records has its own segment. */
 class DamagedFollowerTest {
@@ -34,6 +39,9 @@ class DamagedFollowerTest {
             LogConfig.builder().segmentBytes(100).build();
     private static final LogConfig COMPACTED =
             CONFIG.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build();
+
+    private static final LogConfig KEEPS_DELETIONS =
+            COMPACTED.toBuilder().deleteRetentionMs(Long.MAX_VALUE).build();
 
     private final InMemoryDisk disk = new InMemoryDisk();
 
@@ -117,6 +125,7 @@ class DamagedFollowerTest {
                         .deleteRetentionMs(old ? 1_000 : Long.MAX_VALUE)
                         .build());
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        replica.handle().work().wholeSource(2);
 
         replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(next), next + 1, 0));
         replica.pass(10_000);
@@ -132,6 +141,7 @@ class DamagedFollowerTest {
         replica.tell(new Partition.Follow(new PartitionImage(
                 0, BOTH, List.of(), List.of(), 1, List.of(), List.of(), PartitionImage.NO_LEADER, 2, 2)));
         replica.tell(new Partition.Follow(Images.of(2, 3, 3, BOTH, List.of(2))));
+        replica.handle().work().wholeSource(2);
 
         replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, MemoryRecords.EMPTY, 0, 0));
         replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 0, 0));
@@ -152,11 +162,120 @@ class DamagedFollowerTest {
         }
         ScriptedReplica replica = new ScriptedReplica(copied, COMPACTED);
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        replica.handle().work().wholeSource(2);
 
         replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(5), 6, 0));
         replica.pass(10_000);
 
         assertThat(replica.fetches).extracting(FetchFrom::offset).startsWith(1L).endsWith(0L);
+    }
+
+    @ParameterizedTest(name = "the operator vouches for the old log: {0}")
+    @ValueSource(booleans = {false, true})
+    void anOldLogStaysUntilItsLeaderHasShownAllRecords(boolean vouches) {
+        ScriptedReplica replica = new ScriptedReplica(
+                disk, COMPACTED.toBuilder().deleteRetentionMs(1_000).build());
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+
+        sends(replica, 5, 6);
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(3);
+        assertThat(replica.handle().work().awaitsProof()).isTrue();
+        assertThat(replica.handle().followerStatus().trouble().reason()).contains("delete.retention.ms");
+
+        if (vouches) {
+            replica.tell(new Partition.Configure(
+                    new PartitionActor.Settings(KEEPS_DELETIONS, new ReplicationRules(1, 30_000))));
+        } else {
+            replica.handle().work().wholeSource(2);
+        }
+        sends(replica, 5, 6);
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(vouches ? 6 : 0);
+        assertThat(replica.handle().work().awaitsProof()).isFalse();
+    }
+
+    @Test
+    void anOldLogThatOpensOnTheSecondAttemptIsOldToo() {
+        disk.beforeNext(FileAccess.READ, "leader-epoch-checkpoint", file -> {
+            throw new IOException("Input/output error");
+        });
+        ScriptedReplica replica = new ScriptedReplica(
+                disk, COMPACTED.toBuilder().deleteRetentionMs(1_000).build());
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        assertThat(replica.handle().view()).isNull();
+        replica.pass(10_000);
+
+        sends(replica, 5, 6);
+
+        assertThat(replica.handle().work().awaitsProof()).isTrue();
+    }
+
+    @ParameterizedTest(name = "the leader had {0} records; node {1} is elected")
+    @CsvSource({"100, 3, 0", "51, 3, 51", "100, 1, 51"})
+    void anUnfinishedCopyBeginsAnewAfterAnUncleanElectionAndARestart(long leaderEnd, int elected, long end) {
+        InMemoryDisk empty = new InMemoryDisk();
+        ScriptedReplica first = new ScriptedReplica(empty, KEEPS_DELETIONS);
+        first.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        sends(first, 49, leaderEnd);
+        sends(first, 50, leaderEnd);
+        empty.processGone();
+        ScriptedReplica replica = new ScriptedReplica(empty, KEEPS_DELETIONS);
+        assertThat(LogHistory.of(replica.handle().view().log()).lacksKeys()).isEqualTo(leaderEnd > 51);
+
+        PartitionImage decided = afterUncleanElectionOf(elected);
+        replica.tell(elected == 1 ? new Partition.Lead(decided) : new Partition.Follow(decided));
+        replica.pass(1_000);
+
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(end);
+        assertThat(replica.handle().view().log().openGaps()).isEmpty();
+    }
+
+    /** The records behind the cut may have replaced those of the gap. */
+    @Test
+    void aWholeCopyThatAnUncleanElectionCutsBeginsAnewAndWarns() {
+        InMemoryDisk empty = new InMemoryDisk();
+        ScriptedReplica replica = new ScriptedReplica(
+                empty, KEEPS_DELETIONS.toBuilder().segmentBytes(1 << 20).build());
+        replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
+        sends(replica, 50, 52);
+        sends(replica, 51, 52);
+        replica.tell(new Partition.Follow(afterUncleanElectionOf(3)));
+
+        replica.tell(
+                new Partition.FromLeader(replica, Errors.NONE, new EpochEndOffset(1, 51), MemoryRecords.EMPTY, 51, 0));
+        replica.pass(1_000);
+
+        assertThat(replica.handle().view().log().logEndOffset()).isZero();
+        assertThat(empty.files())
+                .anyMatch(file ->
+                        PartitionFolder.isCutTail(file.getParent().getFileName().toString()));
+    }
+
+    private static PartitionImage afterUncleanElectionOf(int leader) {
+        List<Integer> none = List.of();
+        return new PartitionImage(
+                0,
+                List.of(1, 2, 3),
+                List.of(leader),
+                none,
+                PartitionImage.NO_LEADER,
+                none,
+                none,
+                leader,
+                3,
+                3,
+                none,
+                0,
+                Optional.empty(),
+                false,
+                none,
+                3);
+    }
+
+    private static void sends(ScriptedReplica replica, long offset, long highWatermark) {
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(offset), highWatermark, 0));
+        replica.pass(10_000);
     }
 
     @ParameterizedTest(name = "the first leader has {0} records; node {1} goes on at {2}")

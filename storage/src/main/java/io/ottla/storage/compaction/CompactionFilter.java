@@ -20,6 +20,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 public final class CompactionFilter {
     private final long nowMs;
     private final long horizonMs;
+    private final long firstDirty;
     private final OffsetMap map;
     private final TransactionTracker transactions;
     private final Map<Long, LastOfProducer> producers;
@@ -34,17 +35,21 @@ public final class CompactionFilter {
      * Decides by what the map knows.
      *
      * @param horizonMs what a tombstone or marker without a horizon gets
+     * @param firstDirty the tombstones from here on stay, even with a horizon that another replica has given them. A new replica may
+     *     begin its copy before this compaction has removed what they delete
      * @param expires whether all replicas are in sync, so that tombstones and markers go once their horizon has passed
      */
     public CompactionFilter(
             long nowMs,
             long horizonMs,
+            long firstDirty,
             boolean expires,
             OffsetMap map,
             TransactionTracker transactions,
             Map<Long, LastOfProducer> producers) {
         this.nowMs = nowMs;
         this.horizonMs = horizonMs;
+        this.firstDirty = firstDirty;
         this.expires = expires;
         this.map = map;
         this.transactions = transactions;
@@ -100,7 +105,8 @@ public final class CompactionFilter {
             recordsWithoutKey++;
             return false;
         }
-        return record.offset() >= map.firstKept(record.key()) && (record.hasValue() || !isBeyondHorizon(batch));
+        return record.offset() >= map.firstKept(record.key())
+                && (record.hasValue() || record.offset() >= firstDirty || !isBeyondHorizon(batch));
     }
 
     private boolean isLastOfProducer(RecordBatch batch) {

@@ -12,37 +12,7 @@ public final class FirstCopy {
     /** The source of a copy that has batches of two leaders. */
     private static final int SEVERAL = -2;
 
-    private static final int NO_GAP = Integer.MAX_VALUE;
-
     private int source = PartitionImage.NO_LEADER;
-
-    /** The last unclean election when the log took a gap, unless it has caught up since. */
-    private int gapSince = NO_GAP;
-
-    /** The log has been opened, and ends in this epoch. A copy that an earlier process has not finished may have gaps. */
-    public void opened(PartitionImage partition, int nodeId, int lastEpoch) {
-        if (lastEpoch >= 0
-                && (partition.addingReplicas().contains(nodeId)
-                        || partition.emptied().contains(nodeId))) {
-            gapSince = lastEpoch;
-        }
-    }
-
-    /** Takes note of a leader's answer, after this unclean election. Any follower that is behind may get gaps. */
-    public void takes(int uncleanEpoch, long endOffset, MemoryRecords batches, long highWatermark) {
-        if (endOffset >= highWatermark) {
-            gapSince = NO_GAP;
-        } else if (Losses.isCompacted(batches, endOffset)) {
-            gapSince = uncleanEpoch;
-        }
-    }
-
-    /** Whether an unclean election may have given up the records that have replaced those of a gap. True once for that. */
-    public boolean mayLackKeys(PartitionImage partition, int nodeId) {
-        boolean lacks = partition.hasLeader() && partition.uncleanEpoch() > gapSince;
-        gapSince = lacks ? NO_GAP : gapSince;
-        return lacks && !Losses.isCountedOn(partition, nodeId);
-    }
 
     /** Takes note of a leader's answer. Returns whether the log must be copied again from its start, instead of taking these batches. */
     public boolean mustRestart(int leader, boolean isEmpty, long endOffset, MemoryRecords batches, long highWatermark) {

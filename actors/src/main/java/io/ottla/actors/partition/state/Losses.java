@@ -1,6 +1,7 @@
 package io.ottla.actors.partition.state;
 
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.config.LogConfig;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -55,6 +56,13 @@ public final class Losses {
      */
     public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
         return config.isCompacted() && !isCountedOn(partition, nodeId) && idleMs > config.deleteRetentionMs();
+    }
+
+    /** Whether an unclean election may have given up the records that have replaced those of these gaps. */
+    public static boolean mayLackKeys(PartitionImage partition, int nodeId, CopiedGaps open) {
+        return partition.hasLeader()
+                && partition.uncleanEpoch() > open.uncleanEpoch()
+                && !isCountedOn(partition, nodeId);
     }
 
     /** Whether compaction has removed a record from these batches, which continue a log that ends at this offset. */

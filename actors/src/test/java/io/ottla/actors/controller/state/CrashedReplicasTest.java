@@ -151,6 +151,26 @@ class CrashedReplicasTest {
         assertThat(leader()).isEqualTo(3);
     }
 
+    @ParameterizedTest(name = "the whole log has {0} records; by hand: {1}")
+    @CsvSource({"1000, true, 3", "0, true, 2", "1000, false, 3"})
+    void anUnfinishedCopyOfACompactedLogBeatsOnlyAnEmptyOne(int records, boolean byHand, int elected) {
+        if (byHand) {
+            fence(2, 3, 1);
+            restart(2, 3);
+        } else {
+            restart(1, 2, 3);
+            report(1, log(0));
+        }
+        report(2, new LogHistory(List.of(new EpochStart(0, 0)), 0, 0, 3_000, 3_000, true));
+        report(3, log(records, 0, 0));
+
+        if (byHand) {
+            electUncleanly();
+        }
+
+        assertThat(leader()).isEqualTo(elected);
+    }
+
     @Test
     void aLongerLogThatMayLackItsStartDoesNotPassForAnEmptiedOne() {
         restart(1, 2, 3);

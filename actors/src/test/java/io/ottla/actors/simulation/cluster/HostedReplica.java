@@ -169,6 +169,10 @@ final class HostedReplica implements SimulatedHost.Surroundings {
             host.log().orElseThrow().updateHighWatermark(Long.MAX_VALUE);
         }
         receive.run();
+        if (handle().work().awaitsProof() && told != null) {
+            // No segment is damaged here, so every leader would serve all records.
+            handle().work().wholeSource(told.leader());
+        }
         PartitionView now = handle().view();
         if (now != null) {
             checks.after(command, before, now);

@@ -325,8 +325,7 @@ final class SimulatedNode implements Brokers {
                         .flatMap(HostedReplica::view)
                         .filter(view -> view.leaderEpoch() == partition.leaderEpoch())
                         .map(PartitionView::log)
-                        .map(log -> LogHistory.of(
-                                log.epochStarts(), log.logStartOffset(), log.logEndOffset(), log.highWatermark()))
+                        .map(LogHistory::of)
                         .ifPresent(history -> reported.add(new LogsReported.Log(
                                 topic.id(), partition.partition(), partition.leaderEpoch(), Optional.of(history))));
             }

@@ -68,7 +68,8 @@ record LeaderElection(
         LogComparison known = logs.get();
         List<Integer> candidates = usable(active, known);
         return candidates.contains(lastKnownLeader) && known.awaited().isEmpty()
-                ? Optional.of(new Elected(settle(lastKnownLeader, candidates, known), Ground.LAST_KNOWN))
+                ? Optional.of(
+                        new Elected(settle(lastKnownLeader, withAllKeys(candidates, known), known), Ground.LAST_KNOWN))
                 : Optional.empty();
     }
 
@@ -83,7 +84,7 @@ record LeaderElection(
             return Optional.empty();
         }
         List<Integer> candidates =
-                usable.isEmpty() ? replicas.stream().filter(active::test).toList() : usable;
+                usable.isEmpty() ? replicas.stream().filter(active::test).toList() : withAllKeys(usable, known);
         List<Integer> whole =
                 candidates.stream().filter(id -> !incomplete.contains(id)).toList();
         List<Integer> best = candidates.stream()
@@ -106,6 +107,10 @@ record LeaderElection(
         return able.contains(chosen) || able.isEmpty()
                 ? chosen
                 : known.mostComplete(known.likeliest(able).orElse(able.get(0)), able);
+    }
+
+    private List<Integer> withAllKeys(List<Integer> candidates, LogComparison known) {
+        return known.withAllKeys(candidates, id -> !incomplete.contains(id));
     }
 
     private List<Integer> usable(IntPredicate active, LogComparison known) {

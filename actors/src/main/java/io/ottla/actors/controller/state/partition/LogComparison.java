@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Compares the logs of a partition for which no replica is known to be complete (safety rule M13).
@@ -104,6 +105,19 @@ record LogComparison(
     private boolean hasDeletedAllOf(LogHistory log, LogHistory other) {
         return log.isEmpty()
                 && (uncleanEpoch == 0 || log.newestEpoch() >= uncleanEpoch || other.lastEpoch() < uncleanEpoch);
+    }
+
+    /**
+     * The candidates without the unfinished copies of a compacted log, if a {@code trusted} one has records. Such a copy may be longer than
+     * another log, and yet lack most of its keys.
+     */
+    List<Integer> withAllKeys(List<Integer> candidates, IntPredicate trusted) {
+        List<Integer> whole = candidates.stream()
+                .filter(id -> !logs.containsKey(id) || !log(id).lacksKeys())
+                .toList();
+        return whole.stream().anyMatch(id -> trusted.test(id) && logs.containsKey(id) && !log(id).isEmpty())
+                ? whole
+                : candidates;
     }
 
     /** Whether this replica and the others have reported, and it has a record of a later epoch than each of them. */
