@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("part:broker")
 class DamagedReplicasTest {
     private static final TopicPartition ORDERS = new TopicPartition(OperatedNodes.TOPIC, 0);
+    private static final ConfigResource TOPIC = new ConfigResource(ConfigResource.Type.TOPIC, OperatedNodes.TOPIC);
     private static final int RECORDS = 60;
 
     @TempDir
@@ -109,6 +112,43 @@ class DamagedReplicasTest {
         }
     }
 
+    @Test
+    void anOldCompactedLogIsGivenUpOnlyBesideALeaderThatIsIntact() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(root, 3)) {
+            IntStream.of(1, 2, 3).forEach(id -> nodes.set(id, "log.cleaner.backoff.ms", "100"));
+            nodes.start(1, 2, 3);
+            fill(nodes, "compact");
+            byte[] old = content(nodes, 3);
+            nodes.stop(3);
+            write(nodes, number -> RECORDS);
+            set(nodes, TOPIC, "delete.retention.ms", "1");
+            set(nodes, TOPIC, "min.compaction.lag.ms", "0");
+            await().atMost(OperatedNodes.PATIENCE)
+                    .ignoreExceptions()
+                    .until(() ->
+                            content(nodes, 1).length < old.length * 1.3 && content(nodes, 2).length < old.length * 1.3);
+            flip(segment(nodes, 1, 20), 777);
+            flip(segment(nodes, 2, 20), 777);
+            assertThat(check(nodes, "").exitCode()).isEqualTo(1);
+
+            nodes.start(3);
+
+            await().atMost(OperatedNodes.PATIENCE)
+                    .untilAsserted(() -> assertThat(get(nodes, 3, "/health/ready"))
+                            .contains("stalled_follower", "delete.retention.ms"));
+            assertThat(Arrays.mismatch(content(nodes, 3), old)).isEqualTo(-1);
+
+            nodes.stop(1, 2);
+            flip(segment(nodes, 1, 20), 777);
+            flip(segment(nodes, 2, 20), 777);
+            nodes.start(1, 2);
+
+            nodes.awaitWhole(3, 2 * RECORDS);
+            assertThat(segment(nodes, 3, 0).getParent().getParent())
+                    .isDirectoryContaining(folder -> folder.toString().endsWith("-stray"));
+        }
+    }
+
     /** The leader has just written the segment, and takes it for cached. Its last batch moves from offset 29 to 31. */
     @Test
     void aNewReplicaCopiesNoGapThatAWrongOffsetMakes() throws Exception {
@@ -156,9 +196,13 @@ class DamagedReplicasTest {
     }
 
     private static void set(OperatedNodes nodes, String name, String value) throws Exception {
+        set(nodes, new ConfigResource(ConfigResource.Type.BROKER, ""), name, value);
+    }
+
+    private static void set(OperatedNodes nodes, ConfigResource resource, String name, String value) throws Exception {
         try (Admin admin = nodes.admin()) {
             AlterConfigOp change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(change)))
+            admin.incrementalAlterConfigs(Map.of(resource, List.of(change)))
                     .all()
                     .get();
         }
@@ -192,14 +236,19 @@ class DamagedReplicasTest {
             admin.createTopics(List.of(topic)).all().get();
         }
         nodes.awaitWhole(3, 0);
+        write(nodes, number -> number);
+        nodes.awaitWhole(3, RECORDS);
+    }
+
+    private static void write(OperatedNodes nodes, IntUnaryOperator keyOf) throws Exception {
         Map<String, Object> config = Map.of("bootstrap.servers", nodes.bootstrap());
         try (var producer = new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int number = 0; number < RECORDS; number++) {
-                producer.send(new ProducerRecord<>(OperatedNodes.TOPIC, new byte[] {(byte) number}, new byte[100_000]))
+                producer.send(new ProducerRecord<>(
+                                OperatedNodes.TOPIC, new byte[] {(byte) keyOf.applyAsInt(number)}, new byte[100_000]))
                         .get();
             }
         }
-        nodes.awaitWhole(3, RECORDS);
     }
 
     private static KafkaConsumer<byte[], byte[]> reader(OperatedNodes nodes) {
