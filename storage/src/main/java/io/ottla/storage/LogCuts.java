@@ -76,10 +76,28 @@ public final class LogCuts {
         });
     }
 
-    /** Comes before a follower appends batches with gaps. With {@link CopiedGaps#NONE} the log counts as whole. */
+    /** Comes before a follower appends batches with these gaps. It waits for the disk if they reach further than the earlier ones. */
     public void noteGaps(CopiedGaps gaps) {
-        log.setGaps(gaps);
-        log.publish();
+        if (gaps.replacedBelow() > Math.max(log.endOffset, log.gaps().replacedBelow())) {
+            log.setGaps(log.view().openGaps().map(open -> open.and(gaps)).orElse(gaps));
+            log.publish();
+        }
+    }
+
+    /** The log counts as whole from now on, because it leads. */
+    public void closeGaps() {
+        log.view().openGaps().ifPresent(open -> {
+            log.setGaps(new CopiedGaps(open.firstOffset(), log.endOffset, open.uncleanEpoch()));
+            log.publish();
+        });
+    }
+
+    /** Whether a compaction, here or at a leader, may have removed records below this offset because of records from there on. */
+    public boolean mayLoseKeys(long offset) {
+        // The checkpoint is written only when a compaction ends.
+        long compactedTo =
+                Math.max(log.view().replacedBelow(), log.context.checkpoints().cleanedTo(log.partition));
+        return log.config.isCompacted() && offset > log.startOffset && offset < compactedTo;
     }
 
     /**

@@ -160,16 +160,16 @@ public final class LogRepair {
      * them all may be copied: one that knows of no damage may just not have looked.
      *
      * @param from where an earlier call for this replica has stopped
+     * @param below nothing is read from this offset on
      * @return the offset that it does not serve intact; empty if it has served all
      */
-    public OptionalLong findLacking(Source source, long from) {
+    public OptionalLong findLacking(Source source, long from, long below) {
         LogView view = log.view();
-        long next = Math.max(
-                from,
-                log.config.isCompacted()
-                        ? view.localStartOffset()
-                        : LogCuts.copiedFrom(view, log.config).orElse(view.highWatermark()));
-        while (next < view.highWatermark()) {
+        long first = log.config.isCompacted()
+                ? view.localStartOffset()
+                : LogCuts.copiedFrom(view, log.config).orElse(view.highWatermark());
+        long next = Math.max(from, first);
+        while (next < Math.min(below, view.highWatermark())) {
             ByteBuffer batches = source.read(next);
             pace.moved(batches.remaining());
             long end = HoleCopy.intactEnd(batches, next);

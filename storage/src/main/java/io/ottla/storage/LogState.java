@@ -225,14 +225,15 @@ final class LogState {
         epochsUnwritten = true;
     }
 
-    /** Stores the gaps, and puts them in force unless the disk is full. Only the first note of a copy waits for the disk. */
+    CopiedGaps gaps() {
+        return gaps;
+    }
+
+    /** Stores the gaps, and puts them in force unless the disk is full. */
     void setGaps(CopiedGaps next) {
         try {
             if (!next.equals(gaps)) {
-                next.write(
-                        context.disk(),
-                        directory,
-                        endOffset >= gaps.replacedBelow() && endOffset < next.replacedBelow());
+                next.write(context.disk(), directory);
                 gaps = next;
             }
         } catch (IOException failure) {

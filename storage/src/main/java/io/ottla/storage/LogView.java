@@ -74,6 +74,11 @@ public final class LogView {
         return localStartOffset;
     }
 
+    /** If the log is compacted, the records that have replaced those of its gaps lie below this offset. */
+    public long replacedBelow() {
+        return Math.max(active.baseOffset(), gaps.replacedBelow());
+    }
+
     /** The copied gaps, as long as the log lacks records that have replaced theirs. */
     public Optional<CopiedGaps> openGaps() {
         return logEndOffset < gaps.replacedBelow() ? Optional.of(gaps) : Optional.empty();

@@ -434,7 +434,7 @@ public final class PartitionLog implements AutoCloseable {
         requireOpen();
         log.changeEpochs(other.log.epochs());
         log.highWatermark = other.log.highWatermark;
-        other.view().openGaps().ifPresent(log::setGaps);
+        log.setGaps(other.log.gaps());
         log.startOffset = Math.max(log.startOffset, other.log.startOffset);
         try {
             LogClosing.takeOverProducers(other.log, log, writer, nowMs);

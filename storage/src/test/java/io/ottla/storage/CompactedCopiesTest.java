@@ -132,7 +132,7 @@ class CompactedCopiesTest {
     @Test
     void theNoteOfCopiedGapsOutlastsAPowerFailureAndAMoveButNotItsLog() {
         InMemoryDisk disk = new InMemoryDisk();
-        CopiedGaps gaps = new CopiedGaps(original.view().logEndOffset(), 7);
+        CopiedGaps gaps = new CopiedGaps(3, original.view().logEndOffset(), 7);
         PartitionLog begun = Fixture.open(Fixture.directory(disk), SMALL);
         Fixture.flush(begun);
         begun.cuts().noteGaps(gaps);
@@ -154,10 +154,10 @@ class CompactedCopiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "900 0 1\n", "\0\0\0\0", "99999999999999999999 0 1\n"})
+    @ValueSource(strings = {"", "0 900 0 1\n", "\0\0\0\0", "0 99999999999999999999 0 1\n"})
     void aDamagedNoteTellsOfNoGaps(String text) {
         InMemoryDisk disk = new InMemoryDisk();
-        Fixture.open(Fixture.directory(disk), SMALL).cuts().noteGaps(new CopiedGaps(100, 0));
+        Fixture.open(Fixture.directory(disk), SMALL).cuts().noteGaps(new CopiedGaps(0, 100, 0));
         disk.processGone();
 
         disk.setContent(Fixture.ROOT.resolve(PARTITION.toString()).resolve(CopiedGaps.NAME), Fixture.bytes(text));

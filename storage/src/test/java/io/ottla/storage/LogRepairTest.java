@@ -221,13 +221,16 @@ class LogRepairTest extends DamagedLogFixture {
     void aReplicaMustServeAllThatANewCopyWouldGiveUp() throws IOException {
         harm(Harm.FLIPPED_VALUE);
         checkAll();
-        assertThat(repair().findLacking(source(offset -> offset != 4), 0)).isEmpty();
+        assertThat(repair().findLacking(source(offset -> offset != 4), 0, Long.MAX_VALUE))
+                .isEmpty();
 
         configure(config -> config.cleanupPolicy(Set.of(CleanupPolicy.COMPACT)));
-        assertThat(repair().findLacking(source(offset -> offset != 4), 0)).hasValue(4);
+        assertThat(repair().findLacking(source(offset -> offset != 4), 0, Long.MAX_VALUE))
+                .hasValue(4);
 
         batches.get(25L)[65] ^= 2;
-        assertThat(repair().findLacking(source(offset -> true), 4)).hasValue(25);
+        assertThat(repair().findLacking(source(offset -> true), 4, Long.MAX_VALUE))
+                .hasValue(25);
     }
 
     @Test

@@ -88,13 +88,15 @@ final class Repairs {
     }
 
     private static boolean needsOthers(PartitionHandle replica) {
-        return !CheckTools.holes(replica).isEmpty() || replica.work().awaitsProof();
+        return !CheckTools.holes(replica).isEmpty()
+                || (replica.view() != null && replica.work().awaitsProofBelow() != ReplicaWork.NO_PROOF);
     }
 
     private void forget(PartitionHandle whole) {
         retries.remove(whole);
         lacking.remove(whole);
         whole.work().unfillable(false);
+        whole.work().proofFailed(false);
         whole.work().wholeSource(ReplicaWork.NO_SOURCE);
     }
 
@@ -152,10 +154,12 @@ final class Repairs {
         }
         Lacking before = lacking.remove(replica);
         long from = before != null && before.leader() == leader ? before.offset() : 0;
-        repair.findLacking(offset -> read(leader, replica, offset, new HashSet<>()), from)
-                .ifPresentOrElse(
-                        offset -> lacking.put(replica, new Lacking(leader, offset)),
-                        () -> replica.work().wholeSource(leader));
+        long below = CheckTools.holes(replica).isEmpty() ? replica.work().awaitsProofBelow() : Long.MAX_VALUE;
+        OptionalLong lacks = repair.findLacking(offset -> read(leader, replica, offset, new HashSet<>()), from, below);
+        replica.work().proofFailed(lacks.isPresent());
+        lacks.ifPresentOrElse(
+                offset -> lacking.put(replica, new Lacking(leader, offset)),
+                () -> replica.work().wholeSource(leader));
     }
 
     private static List<Long> damagedSegments(PartitionHandle replica) {

@@ -1,8 +1,10 @@
 package io.ottla.actors.controller;
 
+import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.EpochStart;
 import io.ottla.storage.LogView;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a replica says of its log: where the newest leader epochs start, and where the log starts and ends. Two logs that have a record of the
@@ -12,7 +14,7 @@ import java.util.List;
  * @param newestEpoch the last epoch in which the replica has taken a record or led, even if the log is empty now; -1 if unknown
  * @param startOffset the records below it are deleted
  * @param highWatermark what the replica knows to be committed; after a crash that is an older one
- * @param lacksKeys whether it is an unfinished copy of a compacted log, with gaps whose newer records it lacks
+ * @param lacksKeysFrom the first gap of an unfinished copy of a compacted log, which lacks the records that have replaced those
  */
 public record LogHistory(
         List<EpochStart> epochs,
@@ -20,7 +22,7 @@ public record LogHistory(
         long startOffset,
         long endOffset,
         long highWatermark,
-        boolean lacksKeys) {
+        Optional<Long> lacksKeysFrom) {
     /** Keeps the report of many partitions within one message. */
     private static final int MAX_EPOCHS = 32;
 
@@ -32,7 +34,7 @@ public record LogHistory(
 
     /** The history of a log with these epochs, some of which may have no record. */
     public static LogHistory of(List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark) {
-        return of(epochs, startOffset, endOffset, highWatermark, false);
+        return of(epochs, startOffset, endOffset, highWatermark, Optional.empty());
     }
 
     /** The history of this log. */
@@ -42,11 +44,15 @@ public record LogHistory(
                 log.logStartOffset(),
                 log.logEndOffset(),
                 log.highWatermark(),
-                log.openGaps().isPresent());
+                log.openGaps().map(CopiedGaps::firstOffset));
     }
 
     private static LogHistory of(
-            List<EpochStart> epochs, long startOffset, long endOffset, long highWatermark, boolean lacksKeys) {
+            List<EpochStart> epochs,
+            long startOffset,
+            long endOffset,
+            long highWatermark,
+            Optional<Long> lacksKeysFrom) {
         List<EpochStart> written =
                 epochs.stream().filter(start -> start.offset() < endOffset).toList();
         return new LogHistory(
@@ -55,7 +61,7 @@ public record LogHistory(
                 startOffset,
                 endOffset,
                 highWatermark,
-                lacksKeys);
+                lacksKeysFrom);
     }
 
     /** The epoch of the last record; -1 without records. */

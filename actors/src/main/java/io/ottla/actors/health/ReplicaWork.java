@@ -15,6 +15,9 @@ public final class ReplicaWork {
     /** No node has shown that the damaged log can be copied from it. */
     public static final int NO_SOURCE = -1;
 
+    /** No outdated log waits for its leader. */
+    public static final long NO_PROOF = -1;
+
     private final WorkWatch opening = new WorkWatch();
     private final WorkWatch flush = new WorkWatch();
     private final WorkWatch retention = new WorkWatch();
@@ -24,7 +27,8 @@ public final class ReplicaWork {
     private final AtomicLong suspect = new AtomicLong(-1);
 
     private volatile boolean unfillable;
-    private volatile boolean awaitsProof;
+    private volatile long awaitsProofBelow = NO_PROOF;
+    private volatile boolean hasProofFailed;
     private volatile int wholeSource = NO_SOURCE;
 
     /** A read at this offset failed, or its records were of no use. The segment is checked within a second. */
@@ -47,13 +51,22 @@ public final class ReplicaWork {
         unfillable = isUnfillable;
     }
 
-    /** Whether an outdated log is to be copied again, once its leader is its {@link #wholeSource}. */
-    public boolean awaitsProof() {
-        return awaitsProof;
+    /** An outdated log is to be copied again, once its leader has served the records below this offset; else {@link #NO_PROOF}. */
+    public long awaitsProofBelow() {
+        return awaitsProofBelow;
     }
 
-    public void awaitsProof(boolean awaits) {
-        awaitsProof = awaits;
+    public void awaitsProofBelow(long offset) {
+        awaitsProofBelow = offset;
+    }
+
+    /** Whether the last leader that was asked for the log's records has not served them all. */
+    public boolean hasProofFailed() {
+        return hasProofFailed;
+    }
+
+    public void proofFailed(boolean hasFailed) {
+        hasProofFailed = hasFailed;
     }
 
     /** The node that has served intact all the records that a new copy of the log would give up, or {@link #NO_SOURCE}. */

@@ -166,10 +166,9 @@ final class Following extends OnlineReplica {
         return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
-            } else if (role != null && log.awaitsProof(role.partition(), answer.records())) {
+            } else if (role != null && log.awaitsProof(role.partition(), answer)) {
                 keepOldLog(answer.logStartOffset());
-            } else if (role != null
-                    && log.giveUpIfOutdated(role.partition(), answer.records(), answer.highWatermark())) {
+            } else if (role != null && log.giveUpIfOutdated(role.partition(), answer)) {
                 publish();
                 fetchOnceSafe();
             } else {
@@ -183,8 +182,10 @@ final class Following extends OnlineReplica {
         log.followLogStart(Math.min(leaderStart, log.view().highWatermark()));
         publish();
         noteTrouble(
-                "the log is older than delete.retention.ms, and is copied again once its leader has served all records intact;"
-                        + " if the leader is damaged, this log may repair it: see docs/compaction.md");
+                replica.handle().work().hasProofFailed()
+                        ? "the log is older than delete.retention.ms, and is kept because its leader does not serve all its records;"
+                                + " this log may repair a damaged leader: see docs/compaction.md"
+                        : null);
         feed.fetchLater(position());
     }
 

@@ -205,6 +205,7 @@ public final class Partition {
      * @param records batches to append; their memory may be used until the feed is told where to go on
      * @param highWatermark the leader's
      * @param logStartOffset the leader's; its local start where the offset has moved to tiered storage
+     * @param replacedBelow the records that have replaced those of the batches' gaps lie below this offset
      */
     public record FromLeader(
             LeaderFeed feed,
@@ -212,8 +213,20 @@ public final class Partition {
             @Nullable EpochEndOffset diverging,
             MemoryRecords records,
             long highWatermark,
-            long logStartOffset)
-            implements Command {}
+            long logStartOffset,
+            long replacedBelow)
+            implements Command {
+        /** From a leader that does not say how far its log is compacted. */
+        public FromLeader(
+                LeaderFeed feed,
+                Errors error,
+                @Nullable EpochEndOffset diverging,
+                MemoryRecords records,
+                long highWatermark,
+                long logStartOffset) {
+            this(feed, error, diverging, records, highWatermark, logStartOffset, highWatermark);
+        }
+    }
 
     /**
      * A follower has fetched.

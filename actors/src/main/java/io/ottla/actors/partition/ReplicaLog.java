@@ -174,10 +174,10 @@ final class ReplicaLog implements MirrorLog {
 
     /** Cuts a follower's log where it differs from its leader's. Only one that no election counts on may give up more. */
     void alignAt(long offset, boolean missedElection) {
-        LogView view = log.view();
-        if (missedElection && config().isCompacted() && offset > view.logStartOffset() && offset < committedTo()) {
+        if (missedElection && offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
             setAside(
-                    "its leader lacks the offsets from " + offset + " to " + (view.logEndOffset() - 1)
+                    "its leader lacks the offsets from " + offset + " to "
+                            + (log.view().logEndOffset() - 1)
                             + ", which may be committed and may have replaced older records, so the log is copied again",
                     true);
         } else {
@@ -233,8 +233,8 @@ final class ReplicaLog implements MirrorLog {
             if (!isOutdated(partition)) {
                 forgetAge();
             }
-            if (partition.leader() == replica.nodeId() && log.view().openGaps().isPresent()) {
-                log.cuts().noteGaps(CopiedGaps.NONE);
+            if (partition.leader() == replica.nodeId()) {
+                log.cuts().closeGaps();
             }
         }
         copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
@@ -248,26 +248,35 @@ final class ReplicaLog implements MirrorLog {
 
     private void forgetAge() {
         idleMs = 0L;
-        replica.handle().work().awaitsProof(false);
+        replica.handle().work().awaitsProofBelow(ReplicaWork.NO_PROOF);
     }
 
     /** Whether these batches would make it give the log up, and their leader has not yet shown that it has all records intact. */
-    boolean awaitsProof(PartitionImage partition, MemoryRecords batches) {
+    boolean awaitsProof(PartitionImage partition, Partition.FromLeader answer) {
+        ReplicaWork work = replica.handle().work();
+        if (work.awaitsProofBelow() != ReplicaWork.NO_PROOF && !isOutdated(partition)) {
+            // The operator has raised delete.retention.ms.
+            forgetAge();
+        }
         boolean awaits = isOutdated(partition)
-                && Losses.isCompacted(batches, log.view().logEndOffset())
-                && replica.handle().work().wholeSource() != partition.leader();
-        replica.handle().work().awaitsProof(awaits);
+                && Losses.isCompacted(answer.records(), log.view().logEndOffset())
+                && work.wholeSource() != partition.leader();
+        if (awaits) {
+            // The leader serves nothing above its watermark, which may be waiting for this replica.
+            work.awaitsProofBelow(answer.highWatermark());
+        }
         return awaits;
     }
 
     /** Gives the log up if these batches of its leader show that it may have missed deletions. Returns whether it did. */
-    boolean giveUpIfOutdated(PartitionImage partition, MemoryRecords batches, long leaderHighWatermark) {
+    boolean giveUpIfOutdated(PartitionImage partition, Partition.FromLeader answer) {
         if (!config().isCompacted()) {
             return false;
         }
         long end = log.view().logEndOffset();
         long start = log.view().logStartOffset();
-        if (firstCopy.mustRestart(partition.leader(), end == start, end, batches, leaderHighWatermark)) {
+        MemoryRecords batches = answer.records();
+        if (firstCopy.mustRestart(partition.leader(), end == start, end, batches, answer.highWatermark())) {
             LOG.info(
                     "{}: copying the compacted log again, because its leader has changed during the copy",
                     replica.handle().id());
@@ -281,10 +290,9 @@ final class ReplicaLog implements MirrorLog {
                     false);
             return true;
         }
-        if (end < leaderHighWatermark && Losses.isCompacted(batches, end)) {
-            long known = log.view().openGaps().map(CopiedGaps::replacedBelow).orElse(0L);
-            log.cuts().noteGaps(new CopiedGaps(Math.max(known, leaderHighWatermark), partition.uncleanEpoch()));
-        }
+        Losses.firstGap(batches, end)
+                .ifPresent(first ->
+                        log.cuts().noteGaps(new CopiedGaps(first, answer.replacedBelow(), partition.uncleanEpoch())));
         return false;
     }
 
@@ -296,7 +304,7 @@ final class ReplicaLog implements MirrorLog {
                 .isPresent()) {
             setAside(
                     "an unclean election has come before the copy of this compacted log was whole, so it is copied again",
-                    false);
+                    true);
         }
     }
 

@@ -181,7 +181,8 @@ class ControllerMessagesTest {
                                         TOPIC,
                                         1,
                                         4,
-                                        Optional.of(new LogHistory(List.of(new EpochStart(2, 5)), 3, 5, 9, 7, true))))),
+                                        Optional.of(new LogHistory(
+                                                List.of(new EpochStart(2, 5)), 3, 5, 9, 7, Optional.of(6L)))))),
                 new BrokerLink.Seen(true));
     }
 

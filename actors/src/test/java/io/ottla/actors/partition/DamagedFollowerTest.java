@@ -3,6 +3,7 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.LogHistory;
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.ReplicationRules;
@@ -180,7 +181,12 @@ class DamagedFollowerTest {
         sends(replica, 5, 6);
 
         assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(3);
-        assertThat(replica.handle().work().awaitsProof()).isTrue();
+        assertThat(replica.handle().work().awaitsProofBelow())
+                .as("the leader's watermark")
+                .isEqualTo(6);
+        assertThat(replica.handle().followerStatus().trouble()).isNull();
+        replica.handle().work().proofFailed(true);
+        sends(replica, 5, 6);
         assertThat(replica.handle().followerStatus().trouble().reason()).contains("delete.retention.ms");
 
         if (vouches) {
@@ -192,7 +198,7 @@ class DamagedFollowerTest {
         sends(replica, 5, 6);
 
         assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(vouches ? 6 : 0);
-        assertThat(replica.handle().work().awaitsProof()).isFalse();
+        assertThat(replica.handle().work().awaitsProofBelow()).isEqualTo(ReplicaWork.NO_PROOF);
     }
 
     @Test
@@ -208,7 +214,7 @@ class DamagedFollowerTest {
 
         sends(replica, 5, 6);
 
-        assertThat(replica.handle().work().awaitsProof()).isTrue();
+        assertThat(replica.handle().work().awaitsProofBelow()).isEqualTo(6);
     }
 
     @ParameterizedTest(name = "the leader had {0} records; node {1} is elected")
@@ -221,7 +227,8 @@ class DamagedFollowerTest {
         sends(first, 50, leaderEnd);
         empty.processGone();
         ScriptedReplica replica = new ScriptedReplica(empty, KEEPS_DELETIONS);
-        assertThat(LogHistory.of(replica.handle().view().log()).lacksKeys()).isEqualTo(leaderEnd > 51);
+        assertThat(LogHistory.of(replica.handle().view().log()).lacksKeysFrom().isPresent())
+                .isEqualTo(leaderEnd > 51);
 
         PartitionImage decided = afterUncleanElectionOf(elected);
         replica.tell(elected == 1 ? new Partition.Lead(decided) : new Partition.Follow(decided));
@@ -231,14 +238,15 @@ class DamagedFollowerTest {
         assertThat(replica.handle().view().log().openGaps()).isEmpty();
     }
 
-    /** The records behind the cut may have replaced those of the gap. */
-    @Test
-    void aWholeCopyThatAnUncleanElectionCutsBeginsAnewAndWarns() {
+    /** The records behind the cut may have replaced those of the gap, if the leader had compacted so far. */
+    @ParameterizedTest(name = "the first leader had compacted up to {0}")
+    @CsvSource({"52, 0", "51, 51"})
+    void aWholeCopyThatAnUncleanElectionCutsBeginsAnewIfItLosesKeys(long replacedBelow, long end) {
         InMemoryDisk empty = new InMemoryDisk();
         ScriptedReplica replica = new ScriptedReplica(
                 empty, KEEPS_DELETIONS.toBuilder().segmentBytes(1 << 20).build());
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
-        sends(replica, 50, 52);
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(50), 52, 0, replacedBelow));
         sends(replica, 51, 52);
         replica.tell(new Partition.Follow(afterUncleanElectionOf(3)));
 
@@ -246,7 +254,7 @@ class DamagedFollowerTest {
                 new Partition.FromLeader(replica, Errors.NONE, new EpochEndOffset(1, 51), MemoryRecords.EMPTY, 51, 0));
         replica.pass(1_000);
 
-        assertThat(replica.handle().view().log().logEndOffset()).isZero();
+        assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(end);
         assertThat(empty.files())
                 .anyMatch(file ->
                         PartitionFolder.isCutTail(file.getParent().getFileName().toString()));

@@ -192,7 +192,14 @@ public final class SimulatedFeed implements LeaderFeed {
     private Partition.FromLeader answer(
             LogView log, Errors error, @Nullable EpochEndOffset diverging, MemoryRecords records) {
         long start = error == Errors.OFFSET_MOVED_TO_TIERED_STORAGE ? log.localStartOffset() : log.logStartOffset();
-        return new Partition.FromLeader(this, error, diverging, records, log.highWatermark(), start);
+        return new Partition.FromLeader(
+                this,
+                error,
+                diverging,
+                records,
+                log.highWatermark(),
+                start,
+                Math.min(log.replacedBelow(), log.highWatermark()));
     }
 
     private void take(Partition.FromLeader answer, FetchFrom from, long number) {

@@ -3,11 +3,13 @@ package io.ottla.protocol.outbound;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.time.Backoff;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.FollowedPartition.State;
 import io.ottla.protocol.outbound.FollowedPartition.Wish;
 import io.ottla.protocol.outbound.connection.Frame;
 import io.ottla.storage.EpochEndOffset;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -308,8 +310,10 @@ final class FetchPlan {
                 ? null
                 : new EpochEndOffset(
                         data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
-        Partition.FromLeader answer =
-                new Partition.FromLeader(place, error, diverging, records, data.highWatermark(), data.logStartOffset());
+        long replacedBelow =
+                OwnField.of(data, Long.BYTES).map(ByteBuffer::getLong).orElse(data.highWatermark());
+        Partition.FromLeader answer = new Partition.FromLeader(
+                place, error, diverging, records, data.highWatermark(), data.logStartOffset(), replacedBelow);
         if (records.sizeInBytes() == 0 && error == Errors.NONE && diverging == null) {
             place.inform(answer);
         } else {

@@ -4,6 +4,7 @@ import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.StateCodec;
 import io.ottla.coordinators.share.state.Drops;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.protocol.OwnField;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Message;

@@ -10,6 +10,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.outbound.connection.WireCodec;
 import java.nio.ByteBuffer;
 import java.util.List;

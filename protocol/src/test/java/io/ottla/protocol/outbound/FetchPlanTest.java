@@ -6,9 +6,11 @@ import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.FetchFrom;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.connection.Frame;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -126,6 +128,25 @@ class FetchPlanTest {
         assertThat(offsets(next())).containsExactly(10L);
         answer(1, records(0));
         assertThat(zero.place.answerReceived()).isTrue();
+    }
+
+    @Test
+    void takesAnOlderLeadersWatermarkForHowFarItHasCompacted() {
+        plan.startSession();
+        fetch(zero, 10);
+        fetch(one, 20);
+        next();
+
+        answer(
+                0,
+                OwnField.put(
+                        records(0).setHighWatermark(90),
+                        ByteBuffer.allocate(8).putLong(40).array()));
+        answer(0, records(1).setHighWatermark(90));
+
+        assertThat(List.of(zero, one))
+                .extracting(follows -> ((Partition.FromLeader) follows.told.receiveMessage()).replacedBelow())
+                .containsExactly(40L, 90L);
     }
 
     @Test

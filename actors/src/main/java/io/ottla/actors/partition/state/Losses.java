@@ -3,6 +3,7 @@ package io.ottla.actors.partition.state;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.config.LogConfig;
+import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -67,15 +68,20 @@ public final class Losses {
 
     /** Whether compaction has removed a record from these batches, which continue a log that ends at this offset. */
     public static boolean isCompacted(MemoryRecords batches, long endOffset) {
+        return firstGap(batches, endOffset).isPresent();
+    }
+
+    /** The offset up to which these batches continue the log without a gap; empty if they have none. */
+    public static OptionalLong firstGap(MemoryRecords batches, long endOffset) {
         long expected = endOffset;
         for (RecordBatch batch : batches.batches()) {
             Integer count = batch.countOrNull();
             if (batch.baseOffset() > expected || count == null || count < batch.nextOffset() - batch.baseOffset()) {
-                return true;
+                return OptionalLong.of(expected);
             }
             expected = batch.nextOffset();
         }
-        return false;
+        return OptionalLong.empty();
     }
 
     /**

@@ -124,6 +124,17 @@ class CrashedReplicasTest {
         assertThat(leader()).isEqualTo(elected);
     }
 
+    @Test
+    void aTailThatIsKnownToBeCommittedIsNoDeposedLeaders() {
+        restart(1, 2, 3);
+
+        report(1, LogHistory.of(log(13, 0, 0).epochs(), 0, 13, 13));
+        report(2, log(10, 0, 6, 1, 10));
+        report(3, log(10, 0, 6));
+
+        assertThat(leader()).isEqualTo(1);
+    }
+
     @ParameterizedTest(name = "the others have committed up to {0}")
     @CsvSource({"25, 2", "5, 3"})
     void anOldCopyOfTheLastLeadersDiskLosesToRecordsThatWereCommittedSince(int watermark, int elected) {
@@ -152,8 +163,8 @@ class CrashedReplicasTest {
     }
 
     @ParameterizedTest(name = "the whole log has {0} records; by hand: {1}")
-    @CsvSource({"1000, true, 3", "0, true, 2", "1000, false, 3"})
-    void anUnfinishedCopyOfACompactedLogBeatsOnlyAnEmptyOne(int records, boolean byHand, int elected) {
+    @CsvSource({"1000, true, 3", "41, true, 3", "40, true, 2", "0, true, 2", "1000, false, 3"})
+    void anUnfinishedCopyOfACompactedLogLosesToAWholeOneThatReachesItsGaps(int records, boolean byHand, int elected) {
         if (byHand) {
             fence(2, 3, 1);
             restart(2, 3);
@@ -161,7 +172,7 @@ class CrashedReplicasTest {
             restart(1, 2, 3);
             report(1, log(0));
         }
-        report(2, new LogHistory(List.of(new EpochStart(0, 0)), 0, 0, 3_000, 3_000, true));
+        report(2, new LogHistory(List.of(new EpochStart(0, 0)), 0, 0, 3_000, 3_000, Optional.of(40L)));
         report(3, log(records, 0, 0));
 
         if (byHand) {

@@ -1,5 +1,6 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.Images;
@@ -169,7 +170,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
             host.log().orElseThrow().updateHighWatermark(Long.MAX_VALUE);
         }
         receive.run();
-        if (handle().work().awaitsProof() && told != null) {
+        if (handle().work().awaitsProofBelow() != ReplicaWork.NO_PROOF && told != null) {
             // No segment is damaged here, so every leader would serve all records.
             handle().work().wholeSource(told.leader());
         }

@@ -222,6 +222,7 @@ final class ProduceExchange {
 
         @Override
         public void complete(AppendReply answer) {
+            claimed.set(true);
             if (outcome.compareAndSet(null, recordErrors.within(answer))) {
                 count(answer);
                 stored();

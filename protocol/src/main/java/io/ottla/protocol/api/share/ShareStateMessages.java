@@ -6,7 +6,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
-import io.ottla.protocol.outbound.OwnField;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.outbound.ShareTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

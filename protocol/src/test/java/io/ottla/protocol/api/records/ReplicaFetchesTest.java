@@ -12,8 +12,11 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.api.TestBroker;
 import io.ottla.protocol.fetch.Consumer;
 import io.ottla.protocol.fetch.FetchKey;
@@ -22,13 +25,18 @@ import io.ottla.protocol.fetch.PartitionRead;
 import io.ottla.protocol.fetch.PartitionReader;
 import io.ottla.protocol.fetch.ReadBudget;
 import io.ottla.protocol.fetch.SliceRecords;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
@@ -50,6 +58,26 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
         }
 
         assertThat(ask(next(ask(full(0, 0)), 1)).errorCode()).isEqualTo(Errors.NONE.code());
+    }
+
+    @Test
+    void tellsAFollowerThatMayGetGapsHowFarTheLogMayBeCompacted() {
+        LogConfig small = LogConfig.builder().segmentBytes(100).build();
+        ReplicationRules rules = new ReplicationRules(1, 30_000);
+        partitions.get(0).tell(new Partition.Configure(new PartitionActor.Settings(small, rules)));
+        IntStream.range(0, 3).forEach(record -> append(0));
+        assertThat(compactedTo(0)).isEmpty();
+
+        LogConfig compacted =
+                small.toBuilder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build();
+        partitions.get(0).tell(new Partition.Configure(new PartitionActor.Settings(compacted, rules)));
+
+        await().untilAsserted(() -> assertThat(compactedTo(0)).contains(2L));
+        assertThat(compactedTo(2)).isEmpty();
+    }
+
+    private Optional<Long> compactedTo(int fetchOffset) {
+        return OwnField.of(partition(ask(full(0, fetchOffset)), 0), Long.BYTES).map(ByteBuffer::getLong);
     }
 
     @Test

@@ -92,6 +92,7 @@ record LogComparison(
     private boolean isDeposed(LogHistory log, LogHistory other) {
         boolean missedDeletion = other.isEmpty() ? other.endOffset() > 0 : log.startOffset() < other.startOffset();
         return missedDeletion
+                && log.highWatermark() <= other.endOffset()
                 && uncleanEpoch <= log.lastEpoch()
                 && logs.values().stream()
                         .anyMatch(witness ->
@@ -108,16 +109,20 @@ record LogComparison(
     }
 
     /**
-     * The candidates without the unfinished copies of a compacted log, if a {@code trusted} one has records. Such a copy may be longer than
-     * another log, and yet lack most of its keys.
+     * The candidates without the unfinished copies of a compacted log whose gaps begin within a whole, {@code trusted} one. Such a copy may
+     * be longer than that log, and yet lack most of its keys.
      */
     List<Integer> withAllKeys(List<Integer> candidates, IntPredicate trusted) {
-        List<Integer> whole = candidates.stream()
-                .filter(id -> !logs.containsKey(id) || !log(id).lacksKeys())
+        long wholeTo = candidates.stream()
+                .filter(id -> trusted.test(id) && logs.containsKey(id))
+                .map(this::log)
+                .filter(log -> log.lacksKeysFrom().isEmpty() && !log.isEmpty())
+                .mapToLong(LogHistory::endOffset)
+                .max()
+                .orElse(0);
+        return candidates.stream()
+                .filter(id -> !logs.containsKey(id) || log(id).lacksKeysFrom().orElse(wholeTo) >= wholeTo)
                 .toList();
-        return whole.stream().anyMatch(id -> trusted.test(id) && logs.containsKey(id) && !log(id).isEmpty())
-                ? whole
-                : candidates;
     }
 
     /** Whether this replica and the others have reported, and it has a record of a later epoch than each of them. */

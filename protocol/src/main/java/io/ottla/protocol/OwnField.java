@@ -1,4 +1,4 @@
-package io.ottla.protocol.outbound;
+package io.ottla.protocol;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
