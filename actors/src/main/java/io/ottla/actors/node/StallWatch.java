@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.controller.StallReport;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,8 @@ import java.util.Set;
  * {@link SelfCheck}.
  */
 final class StallWatch {
+    private static final long STUCK_MS = 1_000;
+
     private final int nodeId;
     private final BrokerParts parts;
     private final Dismissals dismissals;
@@ -25,7 +28,8 @@ final class StallWatch {
     /** For how long each leader's node has not answered, without the pauses of this process. */
     private final Map<Integer, Long> unreachedMs = new HashMap<>();
 
-    private boolean turnsWritersAway;
+    /** Of the replicas in stalled directories. */
+    private final Map<PartitionHandle, Ping> pings = new HashMap<>();
 
     StallWatch(int nodeId, BrokerParts parts, Dismissals dismissals) {
         this.nodeId = nodeId;
@@ -36,7 +40,7 @@ final class StallWatch {
     /** What to tell the controller; nothing while all is well. */
     Optional<StallReport> look(MetadataImage image, long nowMs, long elapsedMs, long stallMs) {
         Set<Path> stalled = parts.disks().findStalled(elapsedMs, stallMs);
-        turnWritersAway(parts.disks().allStalled() ? Set.of() : stalled);
+        findStuck(parts.disks().allStalled() ? Set.of() : stalled, elapsedMs);
         List<StallReport.Replica> replicas = stalled.isEmpty() ? List.of() : giveWay(image, stalled);
         List<Integer> unreachable = unreachable(nowMs, elapsedMs, stallMs);
         if (stalled.isEmpty()) {
@@ -50,15 +54,45 @@ final class StallWatch {
                         : new StallReport(StallReport.Disks.SOME, replicas, unreachable));
     }
 
-    /** Records that wait for these directories would fill the memory that the other directories need. */
-    private void turnWritersAway(Set<Path> stalled) {
-        if (turnsWritersAway || !stalled.isEmpty()) {
-            parts.partitions()
-                    .all()
-                    .forEach(
-                            replica -> replica.setStalled(!Collections.disjoint(stalled, replica.neededDirectories())));
+    /**
+     * Marks the replicas of these directories that take no command. The records that wait for them would fill the memory that the other
+     * directories need. One that still writes, beside a read that hangs, is left alone.
+     */
+    private void findStuck(Set<Path> stalled, long elapsedMs) {
+        pings.keySet().removeIf(replica -> {
+            boolean isOver = Collections.disjoint(stalled, replica.neededDirectories());
+            if (isOver) {
+                replica.setStalled(false);
+            }
+            return isOver;
+        });
+        if (stalled.isEmpty()) {
+            return;
         }
-        turnsWritersAway = !stalled.isEmpty();
+        for (PartitionHandle replica : parts.partitions().all()) {
+            if (!Collections.disjoint(stalled, replica.neededDirectories())) {
+                Ping ping = pings.computeIfAbsent(replica, unused -> new Ping());
+                replica.setStalled(ping.look(replica, elapsedMs) >= STUCK_MS);
+            }
+        }
+    }
+
+    /** One question at a time to a replica. */
+    private static final class Ping {
+        private volatile boolean answered = true;
+        private long waitedMs;
+
+        /** Returns how long the open question has waited. */
+        long look(PartitionHandle replica, long elapsedMs) {
+            if (answered) {
+                answered = false;
+                waitedMs = 0;
+                replica.tell(new Partition.Ping(() -> answered = true));
+            } else {
+                waitedMs += elapsedMs;
+            }
+            return waitedMs;
+        }
     }
 
     /**

@@ -43,7 +43,7 @@ public sealed interface AppendReply {
         }
     }
 
-    /** Waits for the reply to an append, and may take the append back until the replica's actor has got to it. */
+    /** Waits for the reply to an append, and may take the append back until the replica carries it out. */
     interface Withdrawable extends Reply<AppendReply> {
         /** The actor takes the append. Returns false if it was withdrawn: its batches must not be read then. */
         boolean claim();

@@ -24,6 +24,8 @@ final class ErrorReplies {
     static void refuse(Partition.Command command, Errors error) {
         if (command instanceof Partition.Append append) {
             append.reply().complete(AppendReply.Refused.of(error));
+        } else if (command instanceof Partition.Ping ping) {
+            ping.reply().run();
         } else if (command instanceof Partition.VerifyTransaction verify) {
             verify.reply().complete(error);
         } else if (command instanceof Partition.AwaitData await) {

@@ -22,6 +22,11 @@ abstract class OnlineReplica implements Role {
     /** Any exception takes the replica offline. */
     @Override
     public final Role receive(Partition.Command command) {
+        if (command instanceof Partition.Append append
+                && append.reply() instanceof AppendReply.Withdrawable sender
+                && !sender.claim()) {
+            return this;
+        }
         replica.wanted().note(command);
         try {
             if (command instanceof Partition.Lead lead) {

@@ -33,6 +33,7 @@ public final class Partition {
     /** What a replica can be told. All of it is local to the node. */
     public sealed interface Command
             permits Append,
+                    Ping,
                     VerifyTransaction,
                     AwaitData,
                     DeleteRecords,
@@ -195,6 +196,9 @@ public final class Partition {
      * @param leaderEpoch the newest epoch that it must not lead in
      */
     public record StopLeading(int leaderEpoch) implements Command {}
+
+    /** Runs the reply once the replica has got to it, which is after its log has been opened. */
+    public record Ping(Runnable reply) implements Command {}
 
     /**
      * What the leader answered to this replica's fetch.

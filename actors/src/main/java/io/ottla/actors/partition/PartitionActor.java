@@ -92,8 +92,7 @@ public final class PartitionActor {
         return Behaviors.setup(context -> {
             ReplicaMachine machine = start.apply(new Host(context.getSelf(), context.getSystem(), clock));
             return Behaviors.receive(
-                    (unused, command) ->
-                            isWithdrawn(command) || machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
+                    (unused, command) -> machine.receive(command) ? Behaviors.same() : Behaviors.stopped(),
                     (unused, signal) -> {
                         if (signal instanceof PostStop) {
                             machine.stop();
@@ -101,12 +100,6 @@ public final class PartitionActor {
                         return Behaviors.same();
                     });
         });
-    }
-
-    private static boolean isWithdrawn(Partition.Command command) {
-        return command instanceof Partition.Append append
-                && append.reply() instanceof AppendReply.Withdrawable sender
-                && !sender.claim();
     }
 
     /** Has the replica's actor run on these threads from its next turn on. */

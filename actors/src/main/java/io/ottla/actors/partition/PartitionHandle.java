@@ -145,10 +145,10 @@ public final class PartitionHandle {
         return before != null && isSuperseded(before);
     }
 
-    /** Whether another replica leads, and the actor has not got to that news. It may not even have got to its own election before. */
+    /** Whether another replica leads, and the actor has not got to that news. It may not even have opened its log. */
     public boolean isSuperseded() {
         PartitionView current = view;
-        return current != null && current.leaderEpoch() < supersededBy;
+        return current == null ? supersededBy >= 0 && !everFailed : current.leaderEpoch() < supersededBy;
     }
 
     private boolean isSuperseded(PartitionView published) {
@@ -163,7 +163,7 @@ public final class PartitionHandle {
         }
     }
 
-    /** Whether its directory is stalled while the node has one that is well (safety rule M11). From one thread. */
+    /** Whether it takes no command in a stalled directory, while the node has one that is well (safety rule M11). From one thread. */
     public void setStalled(boolean isStalled) {
         int begun = stallsBegun;
         boolean begins = isStalled && !stalled;

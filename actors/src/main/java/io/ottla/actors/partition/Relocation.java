@@ -95,15 +95,24 @@ final class Relocation {
         PartitionLog old = log.files();
         ReplicaLocation from = replica.home();
         log.switchTo(moved);
+        // This waits for the old disk, so the replica counts as living there until it returns.
+        Optional<StorageException> failure = delete(old, from);
         replica.moveTo(target);
         ended();
         replica.events().moved(replica.handle(), target.directory());
+        replica.onDiskThread(0, target.directory()::checkpoint);
+        failure.ifPresent(cause -> {
+            boolean unused = replica.suspect(from.directory(), cause);
+        });
+    }
+
+    private Optional<StorageException> delete(PartitionLog old, ReplicaLocation from) {
         try {
             replica.host()
                     .runInBackground(from.threads().disk(), 0, from.directory().deleteLog(old));
-            replica.onDiskThread(0, target.directory()::checkpoint);
+            return Optional.empty();
         } catch (StorageException failure) {
-            boolean unused = replica.suspect(from.directory(), failure);
+            return Optional.of(failure);
         }
     }
 

@@ -142,14 +142,65 @@ class SelfCheckTest {
                 .contains(
                         new StallReport(StallReport.Disks.SOME, List.of(new StallReport.Replica(TOPIC, 0)), List.of()));
         assertThat(warnings()).singleElement().asString().contains("writing /first/", "for 7 s");
-        assertThat(List.of(replica(0).isStalled(), replica(1).isStalled())).containsExactly(true, false);
         diskWorks.complete(true);
         await().until(() -> {
             run(500);
             return contact.stalls().isEmpty();
         });
         assertThat(warnings()).isEmpty();
-        assertThat(replica(0).isStalled()).isFalse();
+    }
+
+    @Test
+    void aReplicaOfAHungDirectoryRefusesWritesOnlyWhileItHangsItself() {
+        hangFirstDirectory();
+        for (long passedMs = 0; passedMs < 2 * STALL_MS; passedMs += 500) {
+            run(500);
+            awaitCommandsOf(replica(0));
+            assertThat(replica(0).isStalled()).isFalse();
+        }
+
+        replica(0).tell(new Partition.Ping(diskWorks::join));
+        run(2_000);
+
+        assertThat(List.of(replica(0).isStalled(), replica(1).isStalled())).containsExactly(true, false);
+        diskWorks.complete(true);
+        await().until(() -> {
+            run(500);
+            return !replica(0).isStalled();
+        });
+    }
+
+    private static void awaitCommandsOf(PartitionHandle replica) {
+        CompletableFuture<Boolean> reached = new CompletableFuture<>();
+        replica.tell(new Partition.Ping(() -> reached.complete(true)));
+        reached.join();
+    }
+
+    @Test
+    void aLogThatAQuietDiskDoesNotCreateIsAStallAndItsClientsAreSentAway() {
+        CompletableFuture<Boolean> hangs = new CompletableFuture<>();
+        first.beforeNext(FileAccess.OPEN, "fresh-0/partition.metadata", file -> {
+            hangs.complete(true);
+            diskWorks.join();
+        });
+        Uuid topic = Uuid.randomUuid();
+        steps.add(() -> {
+            publish(new MetadataEvent.TopicCreated("fresh", topic, 3, List.of(List.of(1, 2, 3))));
+            applyImage();
+        });
+        node.tell(new NodeActor.ReplicaClosed(replica(1)));
+        hangs.join();
+        await().until(() -> parts.partitions().find(new TopicPartition("fresh", 0)) != null);
+        PartitionHandle fresh = parts.partitions().find(new TopicPartition("fresh", 0));
+
+        run(STALL_MS + 2_000);
+
+        assertThat(contact.stalls().orElseThrow().replicas()).contains(new StallReport.Replica(topic, 0));
+        assertThat(fresh.isStalled()).isTrue();
+        publish(new MetadataEvent.PartitionsChanged(
+                List.of(new MetadataEvent.PartitionChange(topic, 0, 2, true, List.of(2, 3)))));
+        run(500);
+        assertThat(fresh.sendsClientsAway()).isTrue();
     }
 
     @Test

@@ -156,6 +156,37 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
         assertThat(appendChecked(first + 1, Errors.NONE)).isEqualTo(Errors.NONE);
     }
 
+    @Test
+    void anAppendThatWaitsForTheLogToOpenCanStillBeWithdrawn() {
+        List<String> calls = new ArrayList<>();
+        AppendReply.Withdrawable sender = new AppendReply.Withdrawable() {
+            @Override
+            public boolean claim() {
+                calls.add("claimed");
+                return false;
+            }
+
+            @Override
+            public void stored() {
+                calls.add("stored");
+            }
+
+            @Override
+            public void complete(AppendReply answer) {
+                calls.add("answered");
+            }
+        };
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(0, new byte[1]));
+        replica.tellAtOnce(new Partition.Lead(Images.of(1, 1, 1, List.of(1), List.of(1))));
+        replica.tellAtOnce(new Partition.Append(batch, (short) 1, AppendOrigin.CLIENT, -1, sender));
+        assertThat(calls).isEmpty();
+
+        lead(1, TierPointer.NONE);
+
+        assertThat(calls).containsExactly("claimed");
+        assertThat(replica.handle().view().log().logEndOffset()).isZero();
+    }
+
     private Errors appendChecked(int sequence, Errors verification) {
         List<AppendReply> answers = new ArrayList<>();
         tell(new Partition.Append(

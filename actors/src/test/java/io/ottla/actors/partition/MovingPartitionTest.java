@@ -14,6 +14,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -49,6 +50,7 @@ class MovingPartitionTest {
     Path there;
 
     private final ActorTestKit kit = ActorTestKit.create();
+    private final CompletableFuture<Boolean> hadOldFolderWhenMoved = new CompletableFuture<>();
     private final AtomicInteger failures = new AtomicInteger();
     private final PartitionHandle handle =
             new PartitionHandle(new TopicIdPartition(Uuid.randomUuid(), new TopicPartition("orders", 0)));
@@ -105,6 +107,14 @@ class MovingPartitionTest {
         assertThat(startCompaction()).isPresent();
     }
 
+    /** It would hang on the threads of a well directory, and nobody would see why. */
+    @Test
+    void aReplicaIsDoneWithItsOldDiskBeforeItCountsAsMoved() throws Exception {
+        move(ForkJoinPool.commonPool());
+
+        assertThat(hadOldFolderWhenMoved.join()).isFalse();
+    }
+
     @Test
     void aFailedDiskTakesTheReplicaOfflineOnlyIfItLivesThere() throws Exception {
         handle.tell(new Partition.FailDisk(to, new IllegalStateException("not its own")));
@@ -159,6 +169,11 @@ class MovingPartitionTest {
     }
 
     private final class Events implements PartitionEvents {
+        @Override
+        public void moved(PartitionHandle partition, LogDirectory directory) {
+            hadOldFolderWhenMoved.complete(Files.exists(here.resolve("orders-0")));
+        }
+
         @Override
         public void diskFailed(PartitionHandle partition, Throwable cause) {
             failures.incrementAndGet();

@@ -132,6 +132,8 @@ public final class TransactionMarkers {
             reply.complete(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         } else if (handle == null
                 || view == null
+                // A marker that waits holds up all others from its coordinator's node.
+                || handle.isStalled()
                 || (leaderEpoch != ANY_LEADER_EPOCH && leaderEpoch != view.leaderEpoch())) {
             reply.complete(Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (partition.topic().equals(Topic.GROUP_METADATA_TOPIC_NAME)) {

@@ -242,7 +242,7 @@ public final class LogDirectory implements AutoCloseable {
         }
         Path folder = path.resolve(PartitionFolder.name(partition));
         if (existing == null) {
-            create(folder, partition, topicId, nowMs);
+            DiskWatch.whileClientsWait(() -> create(folder, partition, topicId, nowMs));
         }
         boolean clean = known == null ? cleanBefore : known.state() == PartitionLog.State.CLOSED;
         LogOpening opening = new LogOpening(

@@ -45,6 +45,17 @@ public final class DiskWatch {
         AWAITED.set(true);
     }
 
+    /** Clients wait for this work, whichever thread does it. */
+    public static void whileClientsWait(Runnable work) {
+        boolean before = AWAITED.get();
+        AWAITED.set(true);
+        try {
+            work.run();
+        } finally {
+            AWAITED.set(before);
+        }
+    }
+
     /** The call that has waited longest. A call is counted from the look that first sees it, so a pause of the process is no wait. */
     public Optional<Waiting> look(long msSinceLastLook) {
         Call longest = null;

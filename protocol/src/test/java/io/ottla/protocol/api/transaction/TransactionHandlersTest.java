@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.coordinators.transaction.MarkerAttempt;
 import io.ottla.protocol.api.GroupNode;
 import io.ottla.protocol.api.Handlers;
@@ -214,6 +215,20 @@ class TransactionHandlersTest {
         assertThat(abort(producer, new MarkerAttempt(9, 0, epoch))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(abort(producer, new MarkerAttempt(9, 1, epoch + 1))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
         assertThat(abort(producer, new MarkerAttempt(8, 0, epoch))).isEqualTo(Errors.NONE);
+    }
+
+    /** It would hold up the markers behind it on its connection. */
+    @Test
+    void aMarkerForAHungReplicaIsRefusedAtOnce() {
+        InitProducerIdResponseData producer = client.init(3);
+        PartitionHandle replica = node.broker().partitions().find(new TopicPartition("orders", 0));
+        int epoch = replica.leadingView().leaderEpoch();
+
+        replica.setStalled(true);
+        assertThat(abort(producer, new MarkerAttempt(9, 0, epoch))).isEqualTo(Errors.NOT_LEADER_OR_FOLLOWER);
+
+        replica.setStalled(false);
+        assertThat(abort(producer, new MarkerAttempt(9, 1, epoch))).isEqualTo(Errors.NONE);
     }
 
     private Errors abort(InitProducerIdResponseData producer, MarkerAttempt attempt) {
