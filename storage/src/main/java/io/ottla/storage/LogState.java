@@ -68,7 +68,9 @@ final class LogState {
         this.producerMemory = context.options().producerMemory().new Account(partition);
         this.startOffset = loaded.startOffset();
         this.endOffset = loaded.endOffset();
-        this.highWatermark = Math.max(startOffset, Math.min(opening.highWatermark(), endOffset));
+        // Only committed records are compacted, and a crash may have set the watermark back further.
+        long committed = Math.max(opening.highWatermark(), context.checkpoints().cleanedTo(partition));
+        this.highWatermark = Math.max(startOffset, Math.min(committed, endOffset));
         long flushed = Math.min(Math.min(opening.recoveryPoint(), loaded.forcedTo()), endOffset);
         this.flush = new LogFlush(
                 context,

@@ -166,6 +166,23 @@ class CompactedCopiesTest {
                 .isEmpty();
     }
 
+    /** A reader would find no batch below a watermark that lies in a gap. */
+    @Test
+    void aCrashSetsTheWatermarkBackNoFurtherThanTheLogIsCompacted() {
+        InMemoryDisk disk = new InMemoryDisk();
+        PartitionLog log = Fixture.open(Fixture.directory(disk), COMPACTED);
+        for (int round = 0; round < 20; round++) {
+            put(log, "key", "value-" + round);
+        }
+        seal(log);
+        long compactedTo = compact(log, NOW).endOffset();
+        disk.processGone();
+
+        assertThat(Fixture.open(Fixture.directory(disk), COMPACTED).view().highWatermark())
+                .isPositive()
+                .isEqualTo(compactedTo);
+    }
+
     @Test
     void aLogThatBeginsAnewKnowsNoEpochOfWhatItSkipped() {
         long start = original.view().logEndOffset() + 5;

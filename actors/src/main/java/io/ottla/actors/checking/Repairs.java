@@ -155,6 +155,9 @@ final class Repairs {
         Lacking before = lacking.remove(replica);
         long from = before != null && before.leader() == leader ? before.offset() : 0;
         long below = CheckTools.holes(replica).isEmpty() ? replica.work().awaitsProofBelow() : Long.MAX_VALUE;
+        if (below == ReplicaWork.NO_PROOF) {
+            return;
+        }
         OptionalLong lacks = repair.findLacking(offset -> read(leader, replica, offset, new HashSet<>()), from, below);
         replica.work().proofFailed(lacks.isPresent());
         lacks.ifPresentOrElse(

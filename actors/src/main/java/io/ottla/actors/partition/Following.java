@@ -96,10 +96,7 @@ final class Following extends OnlineReplica {
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
         // Before the first fetch of this epoch, so that no leader has proposed the replica for the ISR.
-        Role after = guarded(() -> {
-            log.giveUpDamage(partition);
-            log.giveUpVoidGaps(partition);
-        });
+        Role after = guarded(() -> log.giveUpDamage(partition));
         if (after != this) {
             return after;
         }
@@ -162,8 +159,13 @@ final class Following extends OnlineReplica {
             return align(new Remedy.RestartAt(answer.logStartOffset()));
         }
         boolean comparesStart = awaitsStart();
+        boolean hasVoidGaps = hasVoidGaps();
         isCompared = true;
         return guarded(() -> {
+            if (hasVoidGaps) {
+                log.giveUpVoidGaps();
+                publish();
+            }
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
             } else if (role != null && log.awaitsProof(role.partition(), answer)) {
@@ -195,9 +197,13 @@ final class Following extends OnlineReplica {
                 : FollowerState.missedElection(role.partition(), replica.nodeId());
     }
 
-    /** Whether it waits for the leader's log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
+    /** Whether it waits for the leader's first answer, which has its log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
     private boolean awaitsStart() {
-        return mayLackStart || FollowerState.mayStartTooLate(ownLog(), missedElection());
+        return mayLackStart || FollowerState.mayStartTooLate(ownLog(), missedElection()) || hasVoidGaps();
+    }
+
+    private boolean hasVoidGaps() {
+        return role != null && !isCompared && log.hasVoidGaps(role.partition());
     }
 
     private void compareStart(long leaderStart) {

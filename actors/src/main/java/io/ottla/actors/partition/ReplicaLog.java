@@ -296,16 +296,19 @@ final class ReplicaLog implements MirrorLog {
         return false;
     }
 
-    /** Only before the first fetch of a leader epoch. After that the replica may be joining the ISR. */
-    void giveUpVoidGaps(PartitionImage partition) {
-        if (log.view()
+    /** Whether an unclean election has come before the copy of this compacted log was whole. */
+    boolean hasVoidGaps(PartitionImage partition) {
+        return log.view()
                 .openGaps()
                 .filter(open -> Losses.mayLackKeys(partition, replica.nodeId(), open))
-                .isPresent()) {
-            setAside(
-                    "an unclean election has come before the copy of this compacted log was whole, so it is copied again",
-                    true);
-        }
+                .isPresent();
+    }
+
+    /** For a log that its leader has found to be the beginning of its own, before the replica can join the ISR. */
+    void giveUpVoidGaps() {
+        setAside(
+                "an unclean election has come before the copy of this compacted log was whole, so it is copied again",
+                false);
     }
 
     /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */

@@ -233,7 +233,11 @@ class DamagedFollowerTest {
         PartitionImage decided = afterUncleanElectionOf(elected);
         replica.tell(elected == 1 ? new Partition.Lead(decided) : new Partition.Follow(decided));
         replica.pass(1_000);
+        assertThat(replica.fetches).allMatch(fetch -> fetch.hasRoom() == (end > 0));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, MemoryRecords.EMPTY, 60, 0));
+        replica.pass(1_000);
 
+        assertThat(empty.files()).noneMatch(DamagedFollowerTest::isOfCutTail);
         assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(end);
         assertThat(replica.handle().view().log().openGaps()).isEmpty();
     }
@@ -255,9 +259,7 @@ class DamagedFollowerTest {
         replica.pass(1_000);
 
         assertThat(replica.handle().view().log().logEndOffset()).isEqualTo(end);
-        assertThat(empty.files())
-                .anyMatch(file ->
-                        PartitionFolder.isCutTail(file.getParent().getFileName().toString()));
+        assertThat(empty.files()).anyMatch(DamagedFollowerTest::isOfCutTail);
     }
 
     private static PartitionImage afterUncleanElectionOf(int leader) {
@@ -279,6 +281,10 @@ class DamagedFollowerTest {
                 false,
                 none,
                 3);
+    }
+
+    private static boolean isOfCutTail(Path file) {
+        return PartitionFolder.isCutTail(file.getParent().getFileName().toString());
     }
 
     private static void sends(ScriptedReplica replica, long offset, long highWatermark) {

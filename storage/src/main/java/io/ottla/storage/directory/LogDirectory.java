@@ -242,7 +242,7 @@ public final class LogDirectory implements AutoCloseable {
         }
         Path folder = path.resolve(PartitionFolder.name(partition));
         if (existing == null) {
-            DiskWatch.whileClientsWait(() -> create(folder, partition, topicId, nowMs));
+            create(folder, partition, topicId, nowMs);
         }
         boolean clean = known == null ? cleanBefore : known.state() == PartitionLog.State.CLOSED;
         LogOpening opening = new LogOpening(
@@ -422,11 +422,11 @@ public final class LogDirectory implements AutoCloseable {
     private void create(Path folder, TopicPartition partition, Uuid topicId, long nowMs) {
         try {
             checkpoints.forgetForGood(partition);
-            context.disk().createDirectories(folder);
+            DiskWatch.whileClientsWait(() -> context.disk().createDirectories(folder));
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
             }
-            PartitionMetadataFile.write(context.disk(), folder, topicId);
+            DiskWatch.whileClientsWait(() -> PartitionMetadataFile.write(context.disk(), folder, topicId));
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition's folder cannot be created", failure);
         }

@@ -24,6 +24,11 @@ public final class DiskWatch {
     /** A call that has not returned; {@code action} is what it does, such as "reading". */
     public record Waiting(String action, Path file, long waitedMs) {}
 
+    /** Calls to the disk without a result. */
+    public interface Change {
+        void run() throws IOException;
+    }
+
     interface Operation<T> {
         T run() throws IOException;
     }
@@ -46,7 +51,7 @@ public final class DiskWatch {
     }
 
     /** Clients wait for this work, whichever thread does it. */
-    public static void whileClientsWait(Runnable work) {
+    public static void whileClientsWait(Change work) throws IOException {
         boolean before = AWAITED.get();
         AWAITED.set(true);
         try {

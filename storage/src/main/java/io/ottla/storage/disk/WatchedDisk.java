@@ -7,9 +7,6 @@ import java.util.List;
 
 /** A disk whose calls a {@link DiskWatch} sees. */
 public record WatchedDisk(Disk disk, DiskWatch watch) implements Disk {
-    private interface Change {
-        void run() throws IOException;
-    }
 
     @Override
     public FileChannel open(Path file, Mode mode) throws IOException {
@@ -76,7 +73,7 @@ public record WatchedDisk(Disk disk, DiskWatch watch) implements Disk {
         return disk.reservedBytes(directory);
     }
 
-    private void change(String action, Path path, Change change) throws IOException {
+    private void change(String action, Path path, DiskWatch.Change change) throws IOException {
         watch.ifAwaited(action, path, () -> {
             change.run();
             return path;

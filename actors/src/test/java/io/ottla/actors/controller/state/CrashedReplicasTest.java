@@ -183,6 +183,17 @@ class CrashedReplicasTest {
     }
 
     @Test
+    void theLastLeaderBeatsAnOldLogEvenIfItHasLostTheEndOfItsCopy() {
+        restart(1, 2, 3);
+
+        report(1, log(100, 0, 0));
+        report(2, log(100, 0, 0));
+        report(3, new LogHistory(List.of(new EpochStart(0, 0)), 0, 0, 3_000, 3_000, Optional.of(40L)));
+
+        assertThat(leader()).isEqualTo(3);
+    }
+
+    @Test
     void aLongerLogThatMayLackItsStartDoesNotPassForAnEmptiedOne() {
         restart(1, 2, 3);
 

@@ -16,6 +16,7 @@ import io.ottla.protocol.metrics.TrafficMetrics;
 import io.ottla.protocol.partition.LeaderHints;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -152,7 +153,7 @@ final class ProduceExchange {
         private final AtomicBoolean claimed = new AtomicBoolean();
         private final AtomicBoolean read = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
-        private MemoryRecords batches = MemoryRecords.EMPTY;
+        private Optional<RefusedBatches.Batch> sequenced = Optional.empty();
         private int stallMark;
 
         Part(String topic, int partition, int bytes) {
@@ -177,7 +178,7 @@ final class ProduceExchange {
         /** The batch goes to this replica. Returns false if it is refused instead. */
         boolean goesTo(PartitionHandle target, MemoryRecords records) {
             replica = target;
-            batches = records;
+            sequenced = RefusedBatches.Batch.of(records.buffer());
             stallMark = target.stallMark();
             withdrawIfStuck();
             return !claimed.get();
@@ -206,8 +207,7 @@ final class ProduceExchange {
             if (target != null
                     && (superseded || target.wasStalledSince(stallMark))
                     && claimed.compareAndSet(false, true)) {
-                RefusedBatches.Batch.of(batches.buffer())
-                        .ifPresent(batch -> target.refusedBatches().withdrawn(batch, Uptime.ms()));
+                sequenced.ifPresent(batch -> target.refusedBatches().withdrawn(batch, Uptime.ms()));
                 complete(superseded ? AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER) : STALLED);
             }
         }

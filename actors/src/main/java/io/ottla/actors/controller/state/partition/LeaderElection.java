@@ -109,8 +109,10 @@ record LeaderElection(
                 : known.mostComplete(known.likeliest(able).orElse(able.get(0)), able);
     }
 
+    /** The last known leader is never passed over. */
     private List<Integer> withAllKeys(List<Integer> candidates, LogComparison known) {
-        return known.withAllKeys(candidates, id -> !incomplete.contains(id));
+        List<Integer> whole = known.withAllKeys(candidates, id -> !incomplete.contains(id));
+        return candidates.contains(lastKnownLeader) && !whole.contains(lastKnownLeader) ? candidates : whole;
     }
 
     private List<Integer> usable(IntPredicate active, LogComparison known) {
