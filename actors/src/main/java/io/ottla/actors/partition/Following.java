@@ -157,15 +157,16 @@ final class Following extends OnlineReplica {
                 && FollowerState.mayDivergeUnseen(
                         ownLog(), log.view().highWatermark(), answer.logStartOffset(), missedElection())) {
             return align(new Remedy.RestartAt(answer.logStartOffset()));
-        }
-        boolean comparesStart = awaitsStart();
-        boolean hasVoidGaps = hasVoidGaps();
-        isCompared = true;
-        return guarded(() -> {
-            if (hasVoidGaps) {
+        } else if (hasVoidGaps()) {
+            return guarded(() -> {
                 log.giveUpVoidGaps();
                 publish();
-            }
+                fetchOnceSafe();
+            });
+        }
+        boolean comparesStart = awaitsStart();
+        isCompared = true;
+        return guarded(() -> {
             if (comparesStart) {
                 compareStart(answer.logStartOffset());
             } else if (role != null && log.awaitsProof(role.partition(), answer)) {
