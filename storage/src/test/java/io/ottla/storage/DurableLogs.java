@@ -23,7 +23,11 @@ final class DurableLogs {
     final List<Runnable> background = new ArrayList<>();
 
     DurableLogs(InMemoryDisk disk, int count, LogConfig config, int fileBytes) {
-        directory = Fixture.directory(disk);
+        this(Fixture.directory(disk), count, config, fileBytes);
+    }
+
+    DurableLogs(LogDirectory directory, int count, LogConfig config, int fileBytes) {
+        this.directory = directory;
         directory.writeAhead().start(fileBytes, background::add);
         IntStream.range(0, count).forEach(number -> logs.add(open(number, config)));
     }

@@ -12,6 +12,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.StoppedLog;
 import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
@@ -242,6 +243,50 @@ class WriteAheadTest {
             assertThatThrownBy(ticket::force).matches(durable.directory::isFailedBy);
         }
         assertThat(afterPowerFailure(2).values(1)).containsExactly("0=first", "1=second");
+    }
+
+    @Test
+    void noRoundFollowsAFailedFsync() {
+        DurableLogs durable = started(40);
+        refuse(FileAccess.FORCE, "write-ahead-0", "Input/output error");
+        durable.logs.forEach(log -> Fixture.append(log, batchWith(WriteAheadLog.ROUND_BYTES / 20)));
+
+        assertThat(durable.logs.stream().map(log -> log.prepareDueFlush(NOW)).toList())
+                .allSatisfy(ticket -> assertThatThrownBy(ticket::force).matches(durable.directory::isFailedBy));
+    }
+
+    @Test
+    void aLogThatIsDeletedWhileItsEntryWaitsSpoilsNoRound() {
+        DurableLogs durable = started(2);
+        durable.logs.forEach(log -> DurableLogs.append(log, 1, "second"));
+        List<FlushTicket> tickets =
+                durable.logs.stream().map(log -> log.prepareDueFlush(NOW)).toList();
+        durable.directory.deleteLog(durable.logs.get(0)).run();
+
+        tickets.forEach(FlushTicket::force);
+
+        DurableLogs after = afterPowerFailure(2);
+        assertThat(after.values(0)).isEmpty();
+        assertThat(after.values(1)).containsExactly("0=first", "1=second");
+    }
+
+    @Test
+    void doesNotGrowIntoTheReserveOfTheDisk() throws IOException {
+        disk.setCapacity(1 << 20);
+        LogDirectoryOptions reserving = new LogDirectoryOptions(100, 100, new ProducerMemory(Long.MAX_VALUE), true);
+        DurableLogs durable =
+                new DurableLogs(LogDirectory.open(disk, ROOT, reserving), 1, DURABLE, WriteAheadLog.FILE_BYTES);
+        List.of("first", "second").forEach(durable::write);
+        int size = disk.content(FIRST_FILE).length;
+        DurableLogs.append(durable.logs.get(0), 1, "third");
+        disk.setCapacity(disk.usedBytes() + DiskReserve.bytesOf(disk.usedBytes()) / 2);
+        durable.directory.tendReserve();
+
+        durable.flush();
+
+        assertThat(disk.content(FIRST_FILE)).hasSize(size);
+        disk.setCapacity(Long.MAX_VALUE);
+        assertThat(afterPowerFailure(1).values(0)).containsExactly("0=first", "1=second", "2=third");
     }
 
     @Test
