@@ -49,36 +49,45 @@ public final class GroupLoad {
     private static final int RETRY_MS = 200;
     private static final int REBALANCE_TIMEOUT_MS = 60_000;
 
+    private final Broker broker;
+    private final Samples.Recorder recorder;
     private final AtomicLong errors = new AtomicLong();
     private final List<Member> members = new ArrayList<>();
     private volatile boolean over;
 
-    private GroupLoad() {}
+    private GroupLoad(Broker broker, Samples.Recorder recorder) {
+        this.broker = broker;
+        this.recorder = recorder;
+    }
 
     /** Both brokers with 1,000 groups of five members. */
     public static void compare(Run run) throws Exception {
-        for (int round = 1; round <= run.rounds(3); round++) {
-            for (String product : run.brokers(round)) {
-                try (Cluster cluster = run.cluster(product, 1).start()) {
-                    measure(
-                            cluster.broker(),
-                            run.size(1_000, 20),
-                            5,
-                            run.sample(60),
-                            run.recorder(product, "idle-groups"));
-                }
+        for (String product : run.brokers(1)) {
+            try (Cluster cluster = run.cluster(product, 1).start()) {
+                Samples.Recorder recorder = run.recorder(product, "idle-groups");
+                Duration length = run.sample(10);
+                GroupLoad load = new GroupLoad(cluster.broker(), recorder);
+                load.run(run.size(1_000, 20), 5, () -> {
+                    WarmUp.run(run.warmUp(180), recorder, () -> {
+                        CpuTimes used = load.rest(length);
+                        return new WarmUp.Cost(used.broker(), used.compilerPercent());
+                    });
+                    for (int round = 1; round <= run.rounds(3); round++) {
+                        load.measureAtRest(length);
+                    }
+                });
             }
         }
     }
 
-    /** Measures one node with so many groups, each with so many members. */
+    /** Measures one node, as warm as it is, with so many groups, each with so many members. */
     public static void measure(Broker broker, int groups, int perGroup, Duration length, Samples.Recorder recorder)
             throws Exception {
-        new GroupLoad().run(broker, groups, perGroup, length, recorder);
+        GroupLoad load = new GroupLoad(broker, recorder);
+        load.run(groups, perGroup, () -> load.measureAtRest(length));
     }
 
-    private void run(Broker broker, int groups, int perGroup, Duration length, Samples.Recorder recorder)
-            throws Exception {
+    private void run(int groups, int perGroup, TimeLimit.Step atRest) throws Exception {
         String address = broker.clients().bootstrap();
         createTopic(address);
         for (int group = 0; group < groups; group++) {
@@ -96,7 +105,7 @@ public final class GroupLoad {
         }
         TimeLimit.await("settled groups", () -> settled(perGroup));
         recorder.add("groups_settle_s", TimeLimit.msSince(begun) / 1000);
-        measureAtRest(broker, length, recorder);
+        atRest.run();
         over = true;
         for (Thread thread : threads) {
             thread.join();
@@ -115,11 +124,15 @@ public final class GroupLoad {
         }
     }
 
-    private void measureAtRest(Broker broker, Duration length, Samples.Recorder recorder) throws Exception {
+    private CpuTimes rest(Duration length) throws Exception {
         CpuTimes before = CpuTimes.read(broker, List.of(broker));
-        long errorsBefore = errors.get();
         Thread.sleep(length.toMillis());
-        CpuTimes used = CpuTimes.read(broker, List.of(broker)).since(before);
+        return CpuTimes.read(broker, List.of(broker)).since(before);
+    }
+
+    private void measureAtRest(Duration length) throws Exception {
+        long errorsBefore = errors.get();
+        CpuTimes used = rest(length);
         recorder.add("broker_cpu_s_per_minute", used.broker() * 60_000 / length.toMillis());
         recorder.add("rss_MiB", broker.residentMiB());
         recorder.add("refused_heartbeats", errors.get() - errorsBefore);

@@ -19,7 +19,6 @@ import java.util.Map;
 public final class KeyedLoad {
     static final int PARTITIONS = 48;
     private static final double P99_LIMIT_MS = 20;
-    private static final Duration EARLY = Duration.ofSeconds(60);
 
     private final Run run;
     private final Broker broker;
@@ -53,9 +52,13 @@ public final class KeyedLoad {
         }
     }
 
-    void measureAtUsualRate() throws IOException {
+    void measureAtUsualRate() throws Exception {
         client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
-        warmUp();
+        WarmUp.run(run.warmUp(180), recorder, () -> {
+            Window window = window();
+            return new WarmUp.Cost(
+                    window.micros(window.used().broker()), window.used().compilerPercent());
+        });
         for (int round = 1; round <= run.rounds(3); round++) {
             Window window = window();
             recorder.add("broker_cpu_us_per_record", window.micros(window.used().broker()));
@@ -76,26 +79,6 @@ public final class KeyedLoad {
             search.tried(holds(search.next()) || holds(search.next()));
         }
         recorder.add("highest_records_per_s", search.highest());
-    }
-
-    private void warmUp() throws IOException {
-        WarmUp warmUp = new WarmUp();
-        Duration passed = Duration.ZERO;
-        while (!warmUp.isDone() && passed.compareTo(run.warmUp(120)) < 0) {
-            Window window = window();
-            double cost = window.micros(window.used().broker());
-            System.err.printf(
-                    "%s warms up: %.0f CPU us per record, %.0f %% of it compilation%n",
-                    broker.name(), cost, window.used().compilerPercent());
-            warmUp.add(cost, window.used().compilerPercent());
-            if (passed.compareTo(EARLY) < 0 && passed.plus(length()).compareTo(EARLY) >= 0) {
-                recorder.add("cpu_us_per_record_at_60s", cost);
-            }
-            passed = passed.plus(length());
-        }
-        if (!warmUp.isDone()) {
-            recorder.notWarm();
-        }
     }
 
     private boolean holds(long recordsPerSecond) throws IOException {

@@ -7,11 +7,13 @@ import io.ottla.benchmarks.rig.Refusal;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -37,14 +39,22 @@ public final class Rebalances {
         this.protocol = protocol;
     }
 
-    /** The workloads are the two group protocols; topic and group have the same name. */
+    /** The workloads are the two group protocols. They mostly wait for heartbeats, so they run side by side. */
     public static void measure(Run run) throws Exception {
-        List<String> protocols = run.workloads("classic", "consumer");
         for (String product : run.brokers(1)) {
             try (Cluster cluster = run.cluster(product, 1).start()) {
-                for (String protocol : protocols) {
+                List<FutureTask<?>> groups = new ArrayList<>();
+                for (String protocol : run.workloads("classic", "consumer")) {
                     cluster.clients().create(Clients.topic(protocol, PARTITIONS, 1));
-                    new Rebalances(cluster.clients(), protocol).measure(run, run.recorder(product, protocol));
+                    FutureTask<?> group = new FutureTask<>(() -> {
+                        new Rebalances(cluster.clients(), protocol).measure(run, run.recorder(product, protocol));
+                        return protocol;
+                    });
+                    new Thread(group, protocol).start();
+                    groups.add(group);
+                }
+                for (FutureTask<?> group : groups) {
+                    group.get();
                 }
             }
         }
@@ -52,14 +62,22 @@ public final class Rebalances {
 
     private void measure(Run run, Samples.Recorder recorder) throws Exception {
         List<Member> members = Stream.generate(Member::new).limit(MEMBERS).toList();
-        time("form", MEMBERS, () -> members.forEach(Member::start), recorder);
-        Thread.sleep(run.warmUp(60).toMillis());
-        for (int round = 0; round < run.rounds(10); round++) {
+        members.forEach(Member::start);
+        awaitBalance(MEMBERS);
+        for (long end = System.nanoTime() + run.warmUp(30).toNanos(); System.nanoTime() < end; ) {
+            Member extra = new Member();
+            extra.start();
+            awaitBalance(MEMBERS + 1);
+            extra.leave();
+            awaitBalance(MEMBERS);
+            extra.join();
+        }
+        for (int round = 0; round < run.rounds(8); round++) {
             // The waits vary, so that a change meets the heartbeats at different moments.
             Member extra = new Member();
-            Thread.sleep(3_000 + 700L * (round % 4));
+            Thread.sleep(1_000 + 700L * (round % 4));
             time("join", MEMBERS + 1, extra::start, recorder);
-            Thread.sleep(3_000 + 900L * (round % 4));
+            Thread.sleep(1_000 + 900L * (round % 4));
             time("leave", MEMBERS, extra::leave, recorder);
             extra.join();
         }
@@ -75,10 +93,14 @@ public final class Rebalances {
         revokedAtNanos.clear();
         long start = System.nanoTime();
         action.run();
-        TimeLimit.await("a balanced group of " + members, () -> isBalanced(members));
+        awaitBalance(members);
         recorder.add(change + "_ms", TimeLimit.msSince(start));
         recorder.add(change + "_longest_unowned_ms", longestUnownedNanos.get() / 1e6);
         recorder.add(change + "_partitions_assigned", assigned.get());
+    }
+
+    private void awaitBalance(int members) throws Exception {
+        TimeLimit.await("a balanced group of " + members, () -> isBalanced(members));
     }
 
     private boolean isBalanced(int members) {

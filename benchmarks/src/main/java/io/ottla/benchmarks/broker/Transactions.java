@@ -8,6 +8,7 @@ import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Percentiles;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +20,20 @@ public final class Transactions {
     private static final int RECORDS = 100;
     private static final int PARTITIONS = 6;
 
+    private record Sample(List<Long> commits, double ms, CpuTimes used) {
+        double cpuMsEach() {
+            return 1000 * used.broker() / commits.size();
+        }
+    }
+
     private Transactions() {}
 
     public static void measure(Run run) throws Exception {
         for (String workload : run.workloads("one-node", "three-nodes")) {
-            for (int round = 1; round <= run.rounds(3); round++) {
-                for (String product : run.brokers(round)) {
-                    try (Cluster cluster = run.cluster(product, workload.equals("one-node") ? 1 : 3)
-                            .start()) {
-                        measure(run, cluster, run.recorder(product, workload));
-                    }
+            for (String product : run.brokers(1)) {
+                try (Cluster cluster = run.cluster(product, workload.equals("one-node") ? 1 : 3)
+                        .start()) {
+                    measure(run, cluster, run.recorder(product, workload));
                 }
             }
         }
@@ -40,20 +45,30 @@ public final class Transactions {
         try (KafkaProducer<byte[], byte[]> producer =
                 cluster.clients().producer("transactional.id=bench", "linger.ms=5", "batch.size=65536")) {
             producer.initTransactions();
-            commitFor(run.warmUp(20), producer, topic);
-            CpuTimes before = CpuTimes.read(broker, List.of(broker));
-            long start = System.nanoTime();
-            List<Long> commits = commitFor(run.sample(12), producer, topic);
-            recorder.add("transactions_per_s", 1000 * commits.size() / TimeLimit.msSince(start));
-            CpuTimes used = CpuTimes.read(broker, List.of(broker)).since(before);
-            recorder.add("commit_p50_ms", Percentiles.of(commits).ms(50));
-            recorder.add("commit_p99_ms", Percentiles.of(commits).ms(99));
-            recorder.add("broker_cpu_ms_per_transaction", 1000 * used.broker() / commits.size());
-            recorder.noise(used.othersPercent());
-            if (!used.isWarm()) {
-                recorder.notWarm();
+            WarmUp.run(run.warmUp(240), recorder, () -> {
+                Sample sample = sample(run, broker, producer, topic);
+                return new WarmUp.Cost(sample.cpuMsEach(), sample.used().compilerPercent());
+            });
+            for (int round = 1; round <= run.rounds(5); round++) {
+                Sample sample = sample(run, broker, producer, topic);
+                recorder.add("transactions_per_s", 1000 * sample.commits().size() / sample.ms());
+                recorder.add("commit_p50_ms", Percentiles.of(sample.commits()).ms(50));
+                recorder.add("commit_p99_ms", Percentiles.of(sample.commits()).ms(99));
+                recorder.add("broker_cpu_ms_per_transaction", sample.cpuMsEach());
+                recorder.noise(sample.used().othersPercent());
             }
         }
+    }
+
+    private static Sample sample(Run run, Broker broker, KafkaProducer<byte[], byte[]> producer, String topic)
+            throws IOException {
+        CpuTimes before = CpuTimes.read(broker, List.of(broker));
+        long start = System.nanoTime();
+        List<Long> commits = commitFor(run.sample(4), producer, topic);
+        return new Sample(
+                commits,
+                TimeLimit.msSince(start),
+                CpuTimes.read(broker, List.of(broker)).since(before));
     }
 
     /** Returns the nanoseconds of each commit. */
