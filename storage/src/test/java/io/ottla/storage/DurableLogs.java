@@ -12,11 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** The durable logs of one directory, with a write-ahead log whose background work waits until a test runs it. */
 final class DurableLogs {
     static final LogConfig DURABLE =
             LogConfig.builder().flushMessages(1).fileDeleteDelayMs(0).build();
+    /** A size of the write-ahead files that a few rounds fill. */
+    static final int SMALL_FILE = 1_000;
 
     final LogDirectory directory;
     final List<PartitionLog> logs = new ArrayList<>();
@@ -30,6 +35,26 @@ final class DurableLogs {
         this.directory = directory;
         directory.writeAhead().start(fileBytes, background::add);
         IntStream.range(0, count).forEach(number -> logs.add(open(number, config)));
+    }
+
+    /** Each log has the record "first". The first flush of a log forces its own files. */
+    static DurableLogs started(InMemoryDisk disk, int count, int fileBytes) {
+        DurableLogs durable = new DurableLogs(disk, count, DURABLE, fileBytes);
+        assertThat(durable.write("first")).isZero();
+        return durable;
+    }
+
+    static DurableLogs started(InMemoryDisk disk, int count) {
+        return started(disk, count, WriteAheadLog.FILE_BYTES);
+    }
+
+    static DurableLogs afterPowerFailure(InMemoryDisk disk, int count) {
+        disk.powerGone();
+        return new DurableLogs(disk, count, DURABLE, WriteAheadLog.FILE_BYTES);
+    }
+
+    static MemoryRecords batchWith(int valueBytes) {
+        return MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW, new byte[valueBytes]));
     }
 
     PartitionLog open(int number, LogConfig config) {
