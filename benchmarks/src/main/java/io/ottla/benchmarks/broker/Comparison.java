@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
  * Compares running brokers. Each workload is repeated until the brokers are warm and is then sampled in alternation. One
@@ -36,6 +37,10 @@ final class Comparison {
         /** A burst of compilation or of other work says nothing about the warm broker. */
         boolean isDisturbed() {
             return !used.isWarm() || used.othersPercent() > Results.MAX_NOISE_PERCENT;
+        }
+
+        WarmUp.Cost cost() {
+            return new WarmUp.Cost(metrics.get(CPU_PER_GB), used.compilerPercent());
         }
     }
 
@@ -62,31 +67,20 @@ final class Comparison {
             Workload workload = Workload.named(workloads.get(i));
             // Early workloads may take more than an equal share: they warm up code that the later ones use too.
             long start = System.nanoTime();
-            warmUp(workload, start + left * 2 / (workloads.size() - i + 1));
+            warmUp(workload, Duration.ofNanos(left * 2 / (workloads.size() - i + 1)));
             left -= System.nanoTime() - start;
             measure(workload, rounds, run.isSmoke() ? 1 : MAX_ATTEMPTS);
         }
     }
 
-    private void warmUp(Workload workload, long deadline) throws Exception {
-        Map<Broker, WarmUp> warming = new LinkedHashMap<>();
-        brokers.forEach(broker -> warming.put(broker, new WarmUp()));
-        while (!warming.isEmpty() && System.nanoTime() < deadline) {
-            for (Map.Entry<Broker, WarmUp> entry : warming.entrySet()) {
-                Sample sample = sample(entry.getKey(), workload);
-                double cost = sample.metrics().get(CPU_PER_GB);
-                System.err.printf(
-                        "%s %s warms up: %.2f CPU s per GB, %.0f %% of it compilation%n",
-                        entry.getKey().name(),
-                        workload.name(),
-                        cost,
-                        sample.used().compilerPercent());
-                entry.getValue().add(cost, sample.used().compilerPercent());
-            }
-            warming.values().removeIf(WarmUp::isDone);
+    private void warmUp(Workload workload, Duration limit) throws Exception {
+        Map<Samples.Recorder, Callable<WarmUp.Cost>> samples = new LinkedHashMap<>();
+        for (Broker broker : brokers) {
+            samples.put(
+                    run.recorder(broker.name(), workload.name()),
+                    () -> sample(broker, workload).cost());
         }
-        warming.keySet()
-                .forEach(broker -> run.recorder(broker.name(), workload.name()).notWarm());
+        WarmUp.run(limit, samples);
     }
 
     private void measure(Workload workload, int rounds, int attempts) throws Exception {

@@ -4,7 +4,9 @@ import io.ottla.benchmarks.results.Samples;
 import io.ottla.benchmarks.rig.CpuTimes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
@@ -23,24 +25,33 @@ final class WarmUp {
 
     /** Takes samples until the broker is warm. If the limit passes first, the results say so. */
     static void run(Duration limit, Samples.Recorder recorder, Callable<Cost> sample) throws Exception {
-        WarmUp warmUp = new WarmUp();
+        run(limit, Map.of(recorder, sample));
+    }
+
+    /** The same for several brokers, in turn. A broker that is warm gets no more samples. */
+    static void run(Duration limit, Map<Samples.Recorder, Callable<Cost>> samples) throws Exception {
+        Map<Samples.Recorder, WarmUp> warming = new LinkedHashMap<>();
+        samples.keySet().forEach(recorder -> warming.put(recorder, new WarmUp()));
         long deadline = System.nanoTime() + limit.toNanos();
-        while (!warmUp.isDone() && System.nanoTime() < deadline) {
-            Cost cost = sample.call();
-            System.err.printf("warming up: cost %.3g, %.0f %% compilation%n", cost.cpu(), cost.compilerPercent());
-            warmUp.add(cost.cpu(), cost.compilerPercent());
+        while (!warming.isEmpty() && System.nanoTime() < deadline) {
+            for (Map.Entry<Samples.Recorder, WarmUp> entry : warming.entrySet()) {
+                Cost cost = samples.get(entry.getKey()).call();
+                System.err.printf(
+                        "%s warms up: cost %.3g, %.0f %% of it compilation%n",
+                        entry.getKey(), cost.cpu(), cost.compilerPercent());
+                entry.getValue().add(cost);
+            }
+            warming.values().removeIf(WarmUp::isDone);
         }
-        if (!warmUp.isDone()) {
-            recorder.notWarm();
-        }
+        warming.keySet().forEach(Samples.Recorder::notWarm);
     }
 
-    void add(double cost, double compilerPercent) {
-        costs.add(cost);
-        compilerPercents.add(compilerPercent);
+    private void add(Cost cost) {
+        costs.add(cost.cpu());
+        compilerPercents.add(cost.compilerPercent());
     }
 
-    boolean isDone() {
+    private boolean isDone() {
         int end = costs.size();
         return end >= 2 * WINDOW
                 && medianBefore(costs, end) >= (1 - MAX_FALL) * medianBefore(costs, end - WINDOW)

@@ -29,9 +29,9 @@ public final class Samples {
         /** One round's value. */
         public void add(String metric, double value) {
             if (!Double.isFinite(value)) {
-                throw new IllegalStateException(product + " " + workload + " " + metric + " is " + value);
+                throw new IllegalStateException(this + " " + metric + " is " + value);
             }
-            System.err.println(product + " " + workload + " " + metric + " " + Figure.rounded(value));
+            System.err.println(this + " " + metric + " " + Figure.rounded(value));
             append(values, new Key(product, workload, metric), value);
         }
 
@@ -48,6 +48,11 @@ public final class Samples {
         /** A disturbed sample was taken again. */
         public void repeated() {
             remark("repeated", workload + " (" + product + ")");
+        }
+
+        @Override
+        public String toString() {
+            return product + " " + workload;
         }
     }
 
