@@ -10,6 +10,7 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 
 /** Holds the elections that wait for the replicas' reports of their logs (safety rule M13). */
 final class LogDecisions {
@@ -29,11 +30,18 @@ final class LogDecisions {
 
     /** Time has passed. When an older process has appeared, the elections that wait are held at once. */
     List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
-        rules.logs().tend(image, tend.reads(), tend.nowMs(), settings.electionWaitMs(image));
+        rules.logs().tend(image, tend, settings.electionWaitMs(image), id -> electsUncleanly(image, id));
         boolean before = awaited;
         awaited = rules.logs().areAwaited(new BrokerStates(image));
         return before && !awaited
                 ? new PartitionSweep(image, rules).every(ReportedLogs::areWanted, draft -> draft)
                 : List.of();
+    }
+
+    private boolean electsUncleanly(MetadataImage image, Uuid topicId) {
+        return image.topics()
+                .topic(topicId)
+                .filter(topic -> rules.of(image, topic.name()).unclean())
+                .isPresent();
     }
 }

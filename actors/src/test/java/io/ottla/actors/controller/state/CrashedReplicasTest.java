@@ -4,22 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogHistory;
-import io.ottla.actors.controller.LogsReported;
-import io.ottla.actors.controller.StallReport;
-import io.ottla.actors.controller.state.partition.PartitionRules;
-import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
-import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.MetadataReplay;
-import io.ottla.actors.metadata.PartitionImage;
-import io.ottla.actors.metadata.TopicImage;
 import io.ottla.storage.EpochStart;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,15 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads when no replica is known to be complete (safety rule M13). The last known leader is node 3. */
-class CrashedReplicasTest {
-    private static final int NOBODY = PartitionImage.NO_LEADER;
-    private static final long MINUTE_MS = 60_000;
-
-    private ControllerDecisions decisions = controller(false);
-    private MetadataImage image =
-            Clusters.with(Clusters.atLevel(Clusters.of(3), 4), "orders", 3, List.of(List.of(1, 2, 3)));
-    private long nowMs = 5 * MINUTE_MS;
-
+class CrashedReplicasTest extends CrashedReplicas {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void aLongerCopyOfTheLastLeadersLogWinsAtEveryLevel(int level) {
@@ -235,78 +214,6 @@ class CrashedReplicasTest {
     }
 
     @Test
-    void waitsForTheLastLeaderWithoutEndAndThenAMinuteForTheOthers() {
-        fence(1, 2, 3);
-        restart(2);
-        report(2, log(3_000, 0, 0));
-        pass(10 * MINUTE_MS);
-        report(2, log(3_000, 0, 0));
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        restart(3);
-        report(3, log(1_200, 0, 0));
-        pass(MINUTE_MS - 1);
-        report(3, log(1_200, 0, 0));
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        pass(1);
-        report(3, log(1_200, 0, 0));
-        assertThat(leader()).isEqualTo(2);
-    }
-
-    @Test
-    void anEligibleReplicaThatReturnsLateFromACrashIsWaitedFor() {
-        fence(1, 2, 3);
-        restart(1, 3);
-        report(1, log(1_000, 0, 0));
-        report(3, log(1_200, 0, 0));
-        pass(10 * MINUTE_MS);
-        assertThat(partition().elr()).containsExactly(2);
-
-        restart(2);
-        report(3, log(1_200, 0, 0));
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        report(2, log(3_000, 0, 0));
-        assertThat(leader()).isEqualTo(2);
-    }
-
-    @Test
-    void aLastLeaderThatCannotOpenItsLogIsElectedOnceItCan() {
-        restart(1, 2, 3);
-        report(1, log(10, 0, 0));
-        report(2, log(10, 0, 0));
-        report(3, Optional.empty());
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        report(3, log(20, 0, 0));
-        assertThat(leader()).isEqualTo(3);
-    }
-
-    @Test
-    void theReportOfAnEarlierProcessDoesNotCount() {
-        restart(1, 2, 3);
-        report(1, log(3_000, 0, 0));
-        fence(1);
-        restart(1);
-        report(2, log(10, 0, 0));
-        report(3, log(10, 0, 0));
-
-        assertThat(leader()).isEqualTo(NOBODY);
-    }
-
-    @Test
-    void besideAnOlderNodeTheLastLeaderLeadsWithoutAWait() {
-        image = Clusters.atLevel(image, 3);
-        restart(1, 2, 3);
-        decisions = controller(false);
-
-        decide(new Controller.Tend(nowMs, Map.of(incarnation(1), 3)));
-
-        assertThat(leader()).isEqualTo(3);
-    }
-
-    @Test
     void anUncleanElectionTakesTheMostCompleteLogAndDoesNotWait() {
         fence(2, 1, 3);
         restart(1, 2);
@@ -334,57 +241,6 @@ class CrashedReplicasTest {
     }
 
     @Test
-    void anOperatorsElectionIsRefusedWhileAReplicaIsOpeningItsLogs() {
-        fence(2, 1, 3);
-        restart(2);
-        report(2, log(1_000, 0, 0));
-        decide(Clusters.registration(1, UUID.randomUUID(), -1));
-        decide(new Controller.Tend(nowMs, Map.of(), Set.of(incarnation(1))));
-
-        electUncleanly();
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        // The operator has stopped it.
-        pass(0);
-        electUncleanly();
-        assertThat(leader()).isEqualTo(2);
-    }
-
-    @Test
-    void anOperatorsElectionWaitsForTheReportOfAStalledNode() {
-        fence(2, 1, 3);
-        restart(1, 2);
-        report(2, log(1_000, 0, 0));
-        StallReport stall = new StallReport(StallReport.Disks.SOME, List.of(), List.of());
-        decide(new KnownStalls(nowMs, 7_500, Map.of(incarnation(1), stall), Set.of()));
-
-        electUncleanly();
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        report(1, log(2_000, 0, 0));
-        electUncleanly();
-        assertThat(leader()).isEqualTo(1);
-    }
-
-    private void electUncleanly() {
-        decide(new Controller.ElectLeaders(
-                Controller.Election.UNCLEAN, List.of(new Controller.PartitionName("orders", 0)), TestRefs.nobody()));
-    }
-
-    @Test
-    void anUncleanElectionBySettingWaitsOnlyForTheReplicasThatAreThere() {
-        decisions = controller(true);
-        restart(1, 2);
-        fence(3);
-        report(2, log(1_000, 0, 0));
-        assertThat(leader()).isEqualTo(NOBODY);
-
-        report(1, log(2_000, 0, 0));
-
-        assertThat(leader()).isEqualTo(1);
-    }
-
-    @Test
     void aHistoryThatRetentionHasShortenedContinuesAnOlderLogButNoNewerOne() {
         LogHistory retained = log(1_000, 5, 500);
 
@@ -392,71 +248,5 @@ class CrashedReplicasTest {
         assertThat(retained.continues(log(150, 0, 0, 7, 100))).isFalse();
         assertThat(retained.continues(log(600, 0, 0))).isFalse();
         assertThat(retained.continues(log(0))).isTrue();
-    }
-
-    private static ControllerDecisions controller(boolean unclean) {
-        return new ControllerDecisions(
-                new ControllerDefaults(
-                        1, 3, 10, new PartitionRules(2, unclean), new UpkeepSettings(false, 1, MINUTE_MS)),
-                new Random(1));
-    }
-
-    /** A log with this end, and pairs of an epoch and its start. It starts with its first epoch, or else at its end. */
-    private static LogHistory log(long end, int... starts) {
-        List<EpochStart> epochs = new ArrayList<>();
-        for (int at = 0; at < starts.length; at += 2) {
-            epochs.add(new EpochStart(starts[at], starts[at + 1]));
-        }
-        return LogHistory.of(epochs, starts.length == 0 ? end : starts[1], end, 0);
-    }
-
-    private void fence(int... ids) {
-        IntStream.of(ids).forEach(id -> decide(new Controller.FenceBroker(id, incarnation(id), "killed")));
-    }
-
-    /** Each returns from a crash before the next is fenced. */
-    private void restart(int... ids) {
-        for (int id : ids) {
-            fence(id);
-            decide(Clusters.registration(id, UUID.randomUUID(), -1));
-            decide(new Controller.BrokerReady(id, incarnation(id)));
-        }
-    }
-
-    private void report(int id, LogHistory log) {
-        report(id, Optional.of(log));
-    }
-
-    private void report(int id, Optional<LogHistory> log) {
-        decide(new LogsReported(
-                id,
-                incarnation(id),
-                List.of(new LogsReported.Log(topic().id(), 0, partition().leaderEpoch(), log))));
-    }
-
-    private void pass(long ms) {
-        decide(new Controller.Tend(nowMs, Map.of()));
-        nowMs += ms;
-        decide(new Controller.Tend(nowMs, Map.of()));
-    }
-
-    private void decide(Controller.Command command) {
-        image = MetadataReplay.replay(image, decisions.decide(image, command).events());
-    }
-
-    private UUID incarnation(int id) {
-        return image.node(id).orElseThrow().incarnation();
-    }
-
-    private TopicImage topic() {
-        return image.topics().topic("orders").orElseThrow();
-    }
-
-    private PartitionImage partition() {
-        return topic().partition(0).orElseThrow();
-    }
-
-    private int leader() {
-        return partition().leader();
     }
 }

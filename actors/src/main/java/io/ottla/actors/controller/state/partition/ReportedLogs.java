@@ -1,5 +1,6 @@
 package io.ottla.actors.controller.state.partition;
 
+import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
+import org.apache.kafka.common.Uuid;
 
 /**
  * What replicas have reported of their logs while their partitions have no leader (safety rule M13). It is not journaled: a new
@@ -54,6 +57,14 @@ public final class ReportedLogs {
                 waitsSinceMs = nowMs;
             }
             overdue = nowMs - waitsSinceMs >= waitMs;
+        }
+
+        /** Whether this replica's node is there, and has yet to open the log. */
+        boolean isOpening(BrokerImage broker, Set<UUID> starting) {
+            Report report = byBroker.get(broker.id());
+            return broker.fenced()
+                    ? starting.contains(broker.incarnation())
+                    : report == null || !report.incarnation().equals(broker.incarnation());
         }
 
         /** An eligible replica that returns from a crash has its time from then on. */
@@ -114,16 +125,29 @@ public final class ReportedLogs {
         }
     }
 
-    /** Forgets what is outdated, and ends the waits that have lasted {@code waitMs}. The next report then elects. */
-    public void tend(MetadataImage image, Map<UUID, Integer> heard, long nowMs, long waitMs) {
-        reads.putAll(heard);
+    /**
+     * Forgets what is outdated, and ends the waits that have lasted {@code waitMs}. The next report then elects. That time is for absent
+     * nodes, so it does not run while a replica is opening its log.
+     *
+     * @param acceptsLoss whether the topic with this id prefers a leader to complete records
+     */
+    public void tend(MetadataImage image, Controller.Tend tend, long waitMs, Predicate<Uuid> acceptsLoss) {
+        reads.putAll(tend.reads());
         Set<UUID> registered = new HashSet<>();
         image.brokers().values().forEach(broker -> registered.add(broker.incarnation()));
         reads.keySet().retainAll(registered);
         partitions.entrySet().removeIf(each -> {
             Reports reports = each.getValue();
             Optional<PartitionImage> partition = leaderless(image, each.getKey(), reports.leaderEpoch);
-            partition.ifPresent(current -> reports.waited(current, nowMs, waitMs));
+            partition.ifPresent(current -> {
+                boolean opening = current.replicas().stream()
+                        .map(image.brokers()::get)
+                        .anyMatch(broker -> broker != null && reports.isOpening(broker, tend.starting()));
+                if (opening && !acceptsLoss.test(each.getKey().topicId())) {
+                    reports.waitsInEpoch = NO_WAIT;
+                }
+                reports.waited(current, tend.nowMs(), waitMs);
+            });
             return partition.isEmpty();
         });
     }
