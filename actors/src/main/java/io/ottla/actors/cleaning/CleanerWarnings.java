@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.common.internals.Topic;
 
-/** Finds why compaction is not even attempted: the cleaner is off or stuck, or a transaction that never ends holds a log back. */
+/** Finds why compaction is not even attempted: the cleaner is off or stuck, an internal topic has retention instead, or a transaction that never ends holds a log back. */
 final class CleanerWarnings implements WarningSource {
     private static final String SUBJECT = "log cleaner";
 
@@ -50,6 +51,15 @@ final class CleanerWarnings implements WarningSource {
                     "log.cleaner.enable or log.cleaner.threads turns it off, but the node has compacted logs",
                     0));
         }
+        partitions.all().stream()
+                .filter(CleanerWarnings::losesCoordinatorState)
+                .map(replica -> replica.id().topic())
+                .distinct()
+                .forEach(topic -> found.accept(Finding.of(
+                        WarningKind.COMPACTION,
+                        topic,
+                        "retention deletes state that coordinators still need; set cleanup.policy=compact on this topic",
+                        0)));
         noteOpenTransactions(compacted, nowMs);
         long longestMs = settings.get().getInt("transaction.max.timeout.ms") + ABORT_WITHIN_MS;
         open.forEach((replica, transaction) -> {
@@ -63,6 +73,14 @@ final class CleanerWarnings implements WarningSource {
                         openMs));
             }
         });
+    }
+
+    private static boolean losesCoordinatorState(PartitionHandle replica) {
+        return Topic.isInternal(replica.id().topic())
+                && replica.logConfig()
+                        .filter(config ->
+                                config.isDeleted() && (config.retentionMs() >= 0 || config.retentionBytes() >= 0))
+                        .isPresent();
     }
 
     private void noteOpenTransactions(List<PartitionHandle> compacted, long nowMs) {

@@ -274,6 +274,21 @@ class LogCleanerTest {
     }
 
     @Test
+    void anInternalTopicWithRetentionIsAWarning() {
+        leading("__consumer_offsets", LogConfig.builder().build());
+        leading("__transaction_state", COMPACTED);
+        leading("__share_group_state", LogConfig.builder().retentionMs(-1).build());
+        leading("orders", LogConfig.builder().build());
+        await().until(() -> partitions.all().stream().allMatch(replica -> replica.view() != null));
+        List<String> found = new ArrayList<>();
+
+        new CleanerWarnings(partitions, BrokerSettings::defaults, new WorkWatch())
+                .look(0, finding -> found.add(finding.toString()));
+
+        assertThat(found).singleElement().asString().contains("__consumer_offsets", "cleanup.policy=compact");
+    }
+
+    @Test
     void aTransactionThatOutlivesEveryTimeoutIsAWarning() throws Exception {
         PartitionHandle held = leading("held", COMPACTED);
         MemoryRecords records = MemoryRecords.withTransactionalRecords(

@@ -3,6 +3,7 @@ package io.ottla.protocol.api.topic;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.coordinators.share.ShareStateTopic;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.TopicConfig;
@@ -20,6 +21,25 @@ final class InternalTopics {
             case ShareStateTopic.NAME -> Optional.of(ShareStateTopic.of(settings));
             default -> Optional.empty();
         };
+    }
+
+    /** The wanted topic. If coordinators use it, what the client has left out is as they need it. */
+    static NewTopic complete(NewTopic wanted, BrokerSettings settings) {
+        return find(wanted.name(), settings).map(own -> complete(wanted, own)).orElse(wanted);
+    }
+
+    private static NewTopic complete(NewTopic wanted, NewTopic own) {
+        Map<String, String> configs = new HashMap<>(own.configs());
+        configs.putAll(wanted.configs());
+        boolean unplaced = wanted.assignments().isEmpty();
+        return new NewTopic(
+                wanted.name(),
+                unplaced && wanted.partitions() == TopicCreations.UNTOLD ? own.partitions() : wanted.partitions(),
+                unplaced && wanted.replicationFactor() == TopicCreations.UNTOLD
+                        ? own.replicationFactor()
+                        : wanted.replicationFactor(),
+                wanted.assignments(),
+                configs);
     }
 
     private static NewTopic groups(BrokerSettings settings) {

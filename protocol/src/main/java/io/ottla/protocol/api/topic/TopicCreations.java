@@ -30,7 +30,7 @@ import org.apache.kafka.common.protocol.Errors;
  * their own.
  */
 public final class TopicCreations {
-    private static final int UNTOLD = -1;
+    static final int UNTOLD = -1;
 
     /**
      * Creates Connect's own topics, whose names a worker file may choose. Anybody can give this id, so it counts only for a
@@ -162,14 +162,11 @@ public final class TopicCreations {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());
             return;
         }
+        NewTopic topic = new NewTopic(
+                wanted.name(), wanted.numPartitions(), wanted.replicationFactor(), assignments(wanted), configs);
         accepted.put(
                 wanted.name(),
-                new NewTopic(
-                        wanted.name(),
-                        wanted.numPartitions(),
-                        wanted.replicationFactor(),
-                        assignments(wanted),
-                        configs));
+                InternalTopics.complete(topic, cluster.broker().settings().get()));
     }
 
     private static Map<Integer, List<Integer>> assignments(CreatableTopic wanted) {

@@ -55,6 +55,32 @@ class CreateTopicsHandlerTest {
         assertThat(node.image().config(ConfigResource.topic("orders"))).containsEntry("retention.ms", "1234");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"__consumer_offsets", "__transaction_state", "__share_group_state"})
+    void anInternalTopicGetsWhatItsCoordinatorNeedsUnlessTheClientSaysOtherwise(String name) {
+        CreatableTopic topic = topic(name, -1, -1);
+        topic.configs().add(new CreatableTopicConfig().setName("segment.bytes").setValue("2000000"));
+
+        assertThat(only(ask(7, request(topic))).numPartitions()).isEqualTo(50);
+
+        assertThat(node.topic(name).replicationFactor()).isEqualTo(3);
+        assertThat(node.image().config(ConfigResource.topic(name)))
+                .containsEntry("cleanup.policy", "compact")
+                .containsEntry("segment.bytes", "2000000");
+    }
+
+    @Test
+    void anInternalTopicKeepsTheCountsAndPlacesThatTheClientGives() {
+        ask(7, request(topic("__consumer_offsets", 2, 1), assigned(topic("__transaction_state", -1, -1), 0, 2)));
+
+        assertThat(node.topic("__consumer_offsets").partitions())
+                .hasSize(2)
+                .allMatch(partition -> partition.replicas().size() == 1);
+        assertThat(node.topic("__transaction_state").partitions())
+                .singleElement()
+                .matches(partition -> partition.replicas().equals(List.of(2)));
+    }
+
     @Test
     void onlyValidatesWhenAskedTo() {
         CreatableTopicResult result = only(ask(7, request(topic("orders", 3, 2)).setValidateOnly(true)));
