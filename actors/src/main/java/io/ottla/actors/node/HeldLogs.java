@@ -90,8 +90,12 @@ public final class HeldLogs implements AutoCloseable {
     }
 
     private void parse(String text, long cleanShutdownEpoch) {
-        // What follows the last line break is a torn line.
-        List<String> all = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        // What follows the last line break is a torn line. A power failure also leaves zeros in place of unwritten
+        // blocks.
+        List<String> all = text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                .filter(line -> cleanShutdownEpoch >= 0 || line.indexOf(0) < 0)
+                .toList();
         if (all.isEmpty() || !all.get(0).startsWith(EPOCH)) {
             throw new IllegalArgumentException("the first line names no epoch");
         }

@@ -73,6 +73,16 @@ class HeldLogsTest {
     }
 
     @Test
+    void zerosCostOnlyTheirLinesAfterACrashAndVoidTheListAfterACleanShutdown() throws IOException {
+        TopicIdPartition third = new TopicIdPartition(Uuid.randomUuid(), 3, "third");
+        String tail = "torn" + "\0".repeat(4_096) + "OLE\n" + third.topicId() + " third 3 WHOLE\n";
+        Files.writeString(file(), tail, StandardOpenOption.APPEND);
+
+        assertThat(read(-1)).contains(Set.of(FIRST, SECOND, third));
+        assertThat(read(7)).isEmpty();
+    }
+
+    @Test
     void aListThatCannotBeWrittenIsDeleted() throws IOException {
         Files.createDirectory(folder.resolve("held-logs.next"));
 
