@@ -91,8 +91,11 @@ public final class PartitionLog implements AutoCloseable {
         return log.config;
     }
 
-    /** Puts new settings in force. */
+    /** Puts new settings in force. A log that becomes durable forces its earlier deletions with its next flush. */
     public void updateConfig(LogConfig newConfig) {
+        if (newConfig.isDurable() && !log.config.isDurable() && log.startOffset > 0) {
+            log.flush.startMovesFrom(0);
+        }
         log.config = newConfig;
     }
 

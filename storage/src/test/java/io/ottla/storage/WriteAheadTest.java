@@ -236,6 +236,21 @@ class WriteAheadTest {
     }
 
     @Test
+    void aLogThatBecomesDurableForcesAnEarlierDeletion() {
+        DurableLogs durable = started(disk, 1);
+        durable.write("second");
+        PartitionLog log = durable.logs.get(0);
+        log.updateConfig(LogConfig.builder().build());
+        log.updateHighWatermark(2);
+        log.advanceLogStart(1);
+
+        log.updateConfig(DURABLE);
+        durable.flush();
+
+        assertThat(afterPowerFailure(disk, 1).values(0)).containsExactly("1=second");
+    }
+
+    @Test
     void aSalvageSeesTheReplayedSegments() throws Exception {
         started(disk, 1).write("second");
         disk.syncDirectory(ROOT);
