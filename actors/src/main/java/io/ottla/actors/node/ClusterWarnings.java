@@ -1,7 +1,6 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.VoterCount;
@@ -94,13 +93,15 @@ final class ClusterWarnings implements WarningSource {
         List<Integer> missing = partition.replicas().stream()
                 .filter(id -> image.liveBroker(id).isEmpty())
                 .toList();
-        boolean waits = partition.elr().isEmpty()
-                && image.liveBroker(partition.lastKnownLeader()).isPresent()
-                && !partition.emptied().contains(partition.lastKnownLeader())
-                && !missing.isEmpty();
-        return waits
-                ? "its last leader has crashed, and the nodes " + missing
-                        + " may have more records: start them, or wait for " + UpkeepSettings.ELECTION_WAIT
+        int last = partition.lastKnownLeader();
+        boolean compares = partition.elr().isEmpty()
+                && image.liveBroker(last).isPresent()
+                && !partition.emptied().contains(last);
+        return compares
+                ? "its replicas have crashed. The election needs the log of node " + last
+                        + ", which led last, and waits for "
+                        + (missing.isEmpty() ? "the other logs to open" : "the nodes " + missing)
+                        + ". Look at the warnings of the nodes " + partition.replicas()
                 : "none of the replicas " + partition.replicas() + " is both online and known to be complete";
     }
 }

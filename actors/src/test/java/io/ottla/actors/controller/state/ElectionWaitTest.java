@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which replicas an election waits for, and how long (safety rule M13). */
@@ -80,6 +81,21 @@ class ElectionWaitTest extends CrashedReplicas {
         pass(1);
         report(3, log(10, 0, 0));
         assertThat(leader()).isEqualTo(3);
+    }
+
+    @ParameterizedTest(name = "it has restarted {0} times")
+    @CsvSource({"2, -1", "3, 3"})
+    void aNodeThatKeepsFailingToOpenItsLogsCountsAsAbsent(int restarts, int elected) {
+        beginToOpenTheLogOfNode1(false);
+        for (int count = 0; count < restarts; count++) {
+            pass(5_000, Set.of(incarnation(1)));
+            decide(Clusters.registration(1, UUID.randomUUID(), -1));
+        }
+
+        pass(MINUTE_MS, Set.of(incarnation(1)));
+        report(3, log(10, 0, 0));
+
+        assertThat(leader()).isEqualTo(elected);
     }
 
     @Test

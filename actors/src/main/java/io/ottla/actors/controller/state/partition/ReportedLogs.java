@@ -28,6 +28,9 @@ public final class ReportedLogs {
 
     private static final int NO_WAIT = -1;
 
+    /** A node that finds a log shortened restarts once, and the power may fail again. */
+    private static final int MAX_ATTEMPTS = 3;
+
     private final boolean asks;
     private final Map<TopicPlace, Reports> partitions = new HashMap<>();
 
@@ -40,6 +43,9 @@ public final class ReportedLogs {
     private static final class Reports {
         final int leaderEpoch;
         final Map<Integer, Report> byBroker = new HashMap<>();
+
+        /** The processes of each node that the election has let open the log. */
+        final Map<Integer, Set<UUID>> attempts = new HashMap<>();
 
         /** The state of the partition in which the wait began. Another state, such as an emptied ELR, begins it anew. */
         int waitsInEpoch = NO_WAIT;
@@ -59,12 +65,20 @@ public final class ReportedLogs {
             overdue = nowMs - waitsSinceMs >= waitMs;
         }
 
-        /** Whether this replica's node is there, and has yet to open the log. */
+        /** Whether this replica's node is there, and has yet to open the log. A node that keeps failing at that counts as absent. */
         boolean isOpening(BrokerImage broker, Set<UUID> starting) {
             Report report = byBroker.get(broker.id());
-            return broker.fenced()
+            boolean opening = broker.fenced()
                     ? starting.contains(broker.incarnation())
                     : report == null || !report.incarnation().equals(broker.incarnation());
+            if (!opening) {
+                return false;
+            }
+            Set<UUID> processes = attempts.computeIfAbsent(broker.id(), unused -> new HashSet<>());
+            if (processes.size() < MAX_ATTEMPTS) {
+                processes.add(broker.incarnation());
+            }
+            return processes.contains(broker.incarnation());
         }
 
         /** An eligible replica that returns from a crash has its time from then on. */
