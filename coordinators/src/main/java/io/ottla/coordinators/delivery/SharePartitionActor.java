@@ -25,6 +25,7 @@ import io.ottla.coordinators.delivery.state.Stall;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.storage.EpochStart;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -343,6 +344,12 @@ final class SharePartitionActor extends AbstractBehavior<SharePartitionActor.Com
         @Override
         public long draw() {
             return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        }
+
+        @Override
+        public List<EpochStart> epochs() {
+            PartitionView view = handle.view();
+            return view == null ? List.of() : view.log().epochStarts();
         }
 
         @Override

@@ -111,7 +111,7 @@ public final class SharePartitionHandle {
                 id.group(), replica.id().topicPartition(), now.tally(), lag, now.deadLetters(), stall, counters));
     }
 
-    /** It follows an unclean election, or a reset to an offset that does not exist yet. */
+    /** It follows a reset to an offset that does not exist yet. */
     private static Optional<Stall> beyondLog(DeliveryTally tally, LogView log, long nowMs) {
         return tally.endOffset() <= log.logEndOffset()
                 ? Optional.empty()

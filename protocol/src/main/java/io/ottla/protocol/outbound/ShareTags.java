@@ -3,9 +3,14 @@ package io.ottla.protocol.outbound;
 import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.StateCodec;
 import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.SharePartitionId;
+import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import io.ottla.protocol.OwnField;
+import io.ottla.storage.EpochStart;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Message;
 
@@ -18,6 +23,7 @@ public final class ShareTags {
     public static final byte FIGURES = 2;
 
     private static final int FIGURES_BYTES = 9 * Long.BYTES;
+    private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
 
     private ShareTags() {}
 
@@ -30,6 +36,25 @@ public final class ShareTags {
     @SuppressWarnings("ByteBufferBackingArray") // It wraps the whole array.
     public static Optional<StoredState> state(Message part) {
         return OwnField.of(part, 1).map(bytes -> StateCodec.decode(bytes.array()));
+    }
+
+    /** Adds the writer and the log's epochs of a read. */
+    static void put(Message part, StateRequest.Read read) {
+        ByteBuffer out = ByteBuffer.allocate(Long.BYTES + read.epochs().size() * EPOCH_BYTES)
+                .putLong(read.writer());
+        read.epochs().forEach(start -> out.putInt(start.epoch()).putLong(start.offset()));
+        OwnField.put(part, out.array());
+    }
+
+    /** The read that this part of a request asks for. */
+    public static StateRequest.Read read(Message part, SharePartitionId id, int leaderEpoch) {
+        ByteBuffer in = OwnField.of(part, Long.BYTES).orElseGet(() -> ByteBuffer.allocate(Long.BYTES));
+        long writer = in.getLong();
+        List<EpochStart> epochs = new ArrayList<>();
+        while (in.remaining() >= EPOCH_BYTES) {
+            epochs.add(new EpochStart(in.getInt(), in.getLong()));
+        }
+        return new StateRequest.Read(id, leaderEpoch, writer, epochs);
     }
 
     /** Adds a share partition's figures. */

@@ -12,7 +12,6 @@ import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import io.ottla.protocol.OwnField;
 import io.ottla.protocol.outbound.connection.WireCodec;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,9 +135,7 @@ final class TcpShares implements RemoteShares {
         var partition = new ReadShareGroupStateRequestData.PartitionData()
                 .setPartition(read.id().partition())
                 .setLeaderEpoch(read.leaderEpoch());
-        OwnField.put(
-                partition,
-                ByteBuffer.allocate(Long.BYTES).putLong(read.writer()).array());
+        ShareTags.put(partition, read);
         var topic = new ReadShareGroupStateRequestData.ReadStateData()
                 .setTopicId(read.id().topicId())
                 .setPartitions(List.of(partition));

@@ -8,6 +8,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
+import io.ottla.storage.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -62,6 +63,11 @@ public final class SharePartition {
         /** A random number above 0. */
         long draw();
 
+        /** Where the leader epochs begin in the partition's log. */
+        default List<EpochStart> epochs() {
+            return List.of();
+        }
+
         /** Members have lost so many records, because their locks have expired. */
         default void locksExpired(long records) {}
 
@@ -100,7 +106,7 @@ public final class SharePartition {
         }
         boolean atLevel4 = host.rules().atLevel4();
         StateRequest request = records == null
-                ? new StateRequest.Read(id, leaderEpoch, atLevel4 ? revision.writer() : 0)
+                ? new StateRequest.Read(id, leaderEpoch, atLevel4 ? revision.writer() : 0, host.epochs())
                 : new StateRequest.Write(id, toStore(records, atLevel4));
         return Optional.of(new StateCall(loads, version.getAsLong(), request));
     }

@@ -90,7 +90,7 @@ public final class ShareState implements Entity {
 
     /** It writes even if the epoch is the stored one: only the commit proves that no newer coordinator has a newer state. */
     private Outcome read(StateRequest.Read read, Reply<StateAnswer> reply, Moment now) {
-        StoredState state = state();
+        StoredState state = state().within(read.epochs());
         if (read.leaderEpoch() < state.leaderEpoch()) {
             return refuse(reply, Errors.FENCED_LEADER_EPOCH);
         }

@@ -1,5 +1,6 @@
 package io.ottla.coordinators.share.state;
 
+import io.ottla.storage.EpochStart;
 import java.util.List;
 
 /**
@@ -26,6 +27,28 @@ public record StoredState(
 
     StoredState with(List<StateBatch> others) {
         return new StoredState(stateEpoch, leaderEpoch, startOffset, List.copyOf(others), drops, revision);
+    }
+
+    /**
+     * This state for a log with these epochs. If a later leader's records begin within it, the log has lost its end to a power failure
+     * or an unclean election. Those offsets hold other records now, which have not been delivered.
+     */
+    StoredState within(List<EpochStart> epochs) {
+        long end = epochs.stream()
+                .filter(start -> leaderEpoch != UNSET && start.epoch() > leaderEpoch)
+                .mapToLong(EpochStart::offset)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        List<StateBatch> kept = batches.stream()
+                .filter(batch -> batch.first() < end)
+                .map(batch -> new StateBatch(
+                        batch.first(),
+                        Math.min(batch.last(), end - 1),
+                        batch.state(),
+                        batch.deliveryCount(),
+                        batch.note()))
+                .toList();
+        return new StoredState(stateEpoch, leaderEpoch, Math.min(startOffset, end), kept, drops, revision);
     }
 
     /** How many records from the start offset on are acknowledged or archived. */

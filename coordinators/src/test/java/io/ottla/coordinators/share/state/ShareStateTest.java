@@ -2,6 +2,7 @@ package io.ottla.coordinators.share.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.storage.EpochStart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the share coordinator stores, and whom it fences. */
@@ -54,6 +56,35 @@ class ShareStateTest {
         assertThat(write(2, 4, 20)).isEqualTo(Errors.FENCED_LEADER_EPOCH);
         assertThat(read(4)).isEqualTo(Errors.FENCED_LEADER_EPOCH);
         assertThat(state.stored()).isEqualTo(new StoredState(2, 5, 12, List.of()));
+    }
+
+    @ParameterizedTest(name = "the next leader begins at {0}")
+    @CsvSource({"5, 5, 0", "25, 25, 0", "27, 25, 0", "28, 25, 1", "30, 25, 3", "90, 25, 3"})
+    void offsetsThatALaterLeaderHasGivenOutAgainCountAsUndelivered(long next, long start, int finished) {
+        initialize(2, 0);
+        read(4);
+        state.call(new StateRequest.Write(
+                TestState.ID,
+                new StoredState(2, 4, 25, List.of(new StateBatch(27, 29, DeliveryState.ACKNOWLEDGED, 1)))));
+        List<EpochStart> epochs = List.of(new EpochStart(4, 2), new EpochStart(6, next), new EpochStart(7, 100));
+
+        StateAnswer answer = state.call(new StateRequest.Read(TestState.ID, 7, 0, epochs));
+
+        assertThat(answer.state().startOffset()).isEqualTo(start);
+        assertThat(answer.completeCount()).isEqualTo(finished);
+        assertThat(state.afterCompaction().stored()).isEqualTo(answer.state());
+    }
+
+    @Test
+    void neitherAResetNorTheLeadersOwnProgressIsTakenBackByTheEpochs() {
+        StateRequest.Read read =
+                new StateRequest.Read(TestState.ID, 7, 0, List.of(new EpochStart(0, 0), new EpochStart(7, 5)));
+        initialize(2, 25);
+        assertThat(state.call(read).state().startOffset()).isEqualTo(25);
+
+        write(2, 7, 40);
+
+        assertThat(state.call(read).state().startOffset()).isEqualTo(40);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.StateCall;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.storage.EpochStart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,11 @@ final class LeaderTerm implements SharePartition.Host {
     @Override
     public long resetOffset() {
         return 0;
+    }
+
+    @Override
+    public List<EpochStart> epochs() {
+        return leadership.lasts() ? leadership.log().epochStarts() : List.of();
     }
 
     void tick() {

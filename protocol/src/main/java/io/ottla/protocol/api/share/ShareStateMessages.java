@@ -6,9 +6,7 @@ import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
-import io.ottla.protocol.OwnField;
 import io.ottla.protocol.outbound.ShareTags;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,12 +44,10 @@ final class ShareStateMessages {
     static Stream<StateRequest> requests(ReadShareGroupStateRequestData request) {
         return request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new StateRequest.Read(
+                        .map(partition -> ShareTags.read(
+                                partition,
                                 new SharePartitionId(request.groupId(), topic.topicId(), partition.partition()),
-                                partition.leaderEpoch(),
-                                OwnField.of(partition, Long.BYTES)
-                                        .map(ByteBuffer::getLong)
-                                        .orElse(0L))));
+                                partition.leaderEpoch())));
     }
 
     static Stream<StateRequest> requests(WriteShareGroupStateRequestData request) {
