@@ -94,7 +94,8 @@ final class ClusterWarnings implements WarningSource {
                 .filter(id -> image.liveBroker(id).isEmpty())
                 .toList();
         int last = partition.lastKnownLeader();
-        boolean compares = partition.elr().isEmpty()
+        boolean compares = partition.replicas().size() > 1
+                && partition.elr().isEmpty()
                 && image.liveBroker(last).isPresent()
                 && !partition.emptied().contains(last);
         return compares

@@ -99,6 +99,21 @@ class ElectionWaitTest extends CrashedReplicas {
     }
 
     @Test
+    void aStartThatHasOpenedTheLogIsNoFailedAttempt() {
+        beginToOpenTheLogOfNode1(false);
+        for (int count = 0; count < 3; count++) {
+            pass(5_000, Set.of(incarnation(1)));
+            report(1, log(110, 0, 0));
+            decide(Clusters.registration(1, UUID.randomUUID(), -1));
+        }
+
+        pass(MINUTE_MS, Set.of(incarnation(1)));
+        report(3, log(10, 0, 0));
+
+        assertThat(leader()).isEqualTo(NOBODY);
+    }
+
+    @Test
     void aTopicWithUncleanElectionsWaitsOnlyAMinuteForAReport() {
         decisions = controller(true);
         restart(1, 2);

@@ -44,7 +44,7 @@ public final class ReportedLogs {
         final int leaderEpoch;
         final Map<Integer, Report> byBroker = new HashMap<>();
 
-        /** The processes of each node that the election has let open the log. */
+        /** The processes of each node that the election has let open the log, since one last did. */
         final Map<Integer, Set<UUID>> attempts = new HashMap<>();
 
         /** The state of the partition in which the wait began. Another state, such as an emptied ELR, begins it anew. */
@@ -69,7 +69,7 @@ public final class ReportedLogs {
         boolean isOpening(BrokerImage broker, Set<UUID> starting) {
             Report report = byBroker.get(broker.id());
             boolean opening = broker.fenced()
-                    ? starting.contains(broker.incarnation())
+                    ? starting.contains(broker.incarnation()) && !broker.inControlledShutdown()
                     : report == null || !report.incarnation().equals(broker.incarnation());
             if (!opening) {
                 return false;
@@ -130,6 +130,9 @@ public final class ReportedLogs {
         Reports reports = partitions.compute(
                 place, (unused, known) -> known != null && known.leaderEpoch == epoch ? known : new Reports(epoch));
         Report before = reports.byBroker.put(broker, report);
+        if (report.history().isPresent()) {
+            reports.attempts.remove(broker);
+        }
         boolean returned = before == null
                 || !before.incarnation().equals(report.incarnation())
                 || before.history().isPresent() != report.history().isPresent();
