@@ -45,7 +45,7 @@ public final class Transactions {
         try (KafkaProducer<byte[], byte[]> producer =
                 cluster.clients().producer("transactional.id=bench", "linger.ms=5", "batch.size=65536")) {
             producer.initTransactions();
-            WarmUp.run(run.warmUp(240), recorder, () -> {
+            WarmUp.run(run.warmUp(480), recorder, () -> {
                 Sample sample = sample(run, broker, producer, topic);
                 return new WarmUp.Cost(sample.cpuMsEach(), sample.used().compilerPercent());
             });
@@ -64,7 +64,7 @@ public final class Transactions {
             throws IOException {
         CpuTimes before = CpuTimes.read(broker, List.of(broker));
         long start = System.nanoTime();
-        List<Long> commits = commitFor(run.sample(4), producer, topic);
+        List<Long> commits = commitFor(run.sample(8), producer, topic);
         return new Sample(
                 commits,
                 TimeLimit.msSince(start),

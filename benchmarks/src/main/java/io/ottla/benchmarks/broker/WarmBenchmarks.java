@@ -28,7 +28,7 @@ public final class WarmBenchmarks {
     }
 
     public static void fsync(Run run) throws Exception {
-        compare(run, 1, run.workloads("produce-1KiB", "end-to-end"), 200, "log.flush.interval.messages=1");
+        compare(run, 1, run.workloads("produce-1KiB", "end-to-end"), 400, "log.flush.interval.messages=1");
     }
 
     private static void compare(Run run, int nodes, List<String> workloads, int warmUpS, String... settings)
