@@ -123,7 +123,7 @@ class KafkaPortTest {
 
         for (int round = 0; round < 50; round++) {
             for (SocketChannel channel : slow) {
-                sendUnlessClosed(channel, some.clear());
+                channel.write(some.clear());
             }
             try (Socket client = connect()) {
                 ask(client);
@@ -131,15 +131,6 @@ class KafkaPortTest {
         }
 
         for (SocketChannel channel : slow) {
-            channel.close();
-        }
-    }
-
-    /** After some seconds, the port closes a connection whose request holds up others. */
-    private static void sendUnlessClosed(SocketChannel channel, ByteBuffer bytes) throws IOException {
-        try {
-            channel.write(bytes);
-        } catch (IOException closed) {
             channel.close();
         }
     }
