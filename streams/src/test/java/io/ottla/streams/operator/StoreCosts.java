@@ -3,6 +3,7 @@ package io.ottla.streams.operator;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.file.Path;
+import java.util.stream.LongStream;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
@@ -12,6 +13,9 @@ import org.rocksdb.RocksDBException;
 final class StoreCosts implements AutoCloseable {
     /** What an entry counts that RocksDB passes over, such as a deleted one. */
     private static final int SKIPPED_BYTES = 16;
+
+    /** The serial collector removes all dead objects only in every fourth full collection. */
+    private static final int COLLECTIONS = 4;
 
     /** Java reaches the thread's counters only through a database. */
     private final RocksDB any;
@@ -31,10 +35,18 @@ final class StoreCosts implements AutoCloseable {
     }
 
     static long liveHeap() {
+        return LongStream.generate(StoreCosts::heapAfterCollection)
+                .limit(COLLECTIONS)
+                .min()
+                .orElseThrow();
+    }
+
+    /** The current usage would also count the allocation buffers that threads have taken since the collection. */
+    private static long heapAfterCollection() {
         ManagementFactory.getMemoryMXBean().gc();
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .mapToLong(pool -> pool.getUsage().getUsed())
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
                 .sum();
     }
 
