@@ -7,6 +7,7 @@ import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class Compaction {
                             "log.cleaner.dedupe.buffer.size=134217728")
                     .start()) {
                 Samples.Recorder recorder = run.recorder(product, WORKLOAD);
-                WarmUp.run(run.warmUp(120), recorder, () -> {
+                WarmUp.run(run, recorder, () -> {
                     Sample sample = sample(cluster.broker(), records);
                     return new WarmUp.Cost(
                             sample.cleanerSecondsPerGb(), sample.used().compilerPercent());

@@ -6,6 +6,7 @@ import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.Clients;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,27 +61,22 @@ final class Comparison {
         measure(Workload.named(workload), 1, 1);
     }
 
-    /** The budget limits the warm-up of all workloads together. */
-    void warm(List<String> workloads, int rounds, Duration budget) throws Exception {
-        long left = budget.toNanos();
-        for (int i = 0; i < workloads.size(); i++) {
-            Workload workload = Workload.named(workloads.get(i));
-            // Early workloads may take more than an equal share: they warm up code that the later ones use too.
-            long start = System.nanoTime();
-            warmUp(workload, Duration.ofNanos(left * 2 / (workloads.size() - i + 1)));
-            left -= System.nanoTime() - start;
+    void warm(List<String> workloads, int rounds) throws Exception {
+        for (String name : workloads) {
+            Workload workload = Workload.named(name);
+            warmUp(workload);
             measure(workload, rounds, run.isSmoke() ? 1 : MAX_ATTEMPTS);
         }
     }
 
-    private void warmUp(Workload workload, Duration limit) throws Exception {
+    private void warmUp(Workload workload) throws Exception {
         Map<Samples.Recorder, Callable<WarmUp.Cost>> samples = new LinkedHashMap<>();
         for (Broker broker : brokers) {
             samples.put(
                     run.recorder(broker.name(), workload.name()),
                     () -> sample(broker, workload).cost());
         }
-        WarmUp.run(limit, samples);
+        WarmUp.run(run, samples);
     }
 
     private void measure(Workload workload, int rounds, int attempts) throws Exception {

@@ -6,6 +6,7 @@ import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class GroupLoad {
                 Duration length = run.sample(10);
                 GroupLoad load = new GroupLoad(cluster.broker(), recorder);
                 load.run(run.size(1_000, 20), 5, () -> {
-                    WarmUp.run(run.warmUp(180), recorder, () -> {
+                    WarmUp.run(run, recorder, () -> {
                         CpuTimes used = load.rest(length);
                         return new WarmUp.Cost(used.broker(), used.compilerPercent());
                     });

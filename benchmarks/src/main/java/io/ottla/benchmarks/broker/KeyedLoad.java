@@ -6,6 +6,7 @@ import io.ottla.benchmarks.rig.Clients;
 import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +55,7 @@ public final class KeyedLoad {
 
     void measureAtUsualRate() throws Exception {
         client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
-        WarmUp.run(run.warmUp(180), recorder, () -> {
+        WarmUp.run(run, recorder, () -> {
             Window window = window();
             return new WarmUp.Cost(
                     window.micros(window.used().broker()), window.used().compilerPercent());

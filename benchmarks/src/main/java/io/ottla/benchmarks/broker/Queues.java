@@ -7,8 +7,10 @@ import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,6 +24,8 @@ import org.apache.kafka.common.TopicPartition;
 public final class Queues {
     private static final byte[] VALUE = new byte[1024];
     private static final int SAMPLES = 5;
+
+    private record Drain(long records, double ms, CpuTimes used) {}
 
     private final Run run;
     private final Cluster cluster;
@@ -54,50 +58,60 @@ public final class Queues {
 
     private void drain(int partitions) throws Exception {
         String topic = cluster.clients().create(Clients.topic("jobs", partitions, 1));
+        List<TopicPartition> all = IntStream.range(0, partitions)
+                .mapToObj(partition -> new TopicPartition(topic, partition))
+                .toList();
         int backlog = run.size(600_000, 6_000);
         try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
                 Admin admin = cluster.clients().admin();
                 KafkaProducer<byte[], byte[]> producer =
                         cluster.clients().producer("linger.ms=5", "batch.size=65536")) {
-            long warmAt = System.nanoTime() + run.warmUp(60).toNanos();
-            for (int samples = 0; samples < run.size(SAMPLES, 1); ) {
-                workers.pause();
-                long target = workers.delivered() + backlog;
-                for (int record = 0; record < backlog; record++) {
-                    producer.send(new ProducerRecord<>(topic, record % partitions, null, VALUE));
-                }
-                producer.flush();
-                boolean counts = System.nanoTime() >= warmAt;
-                drainUntil(workers, target, counts);
-                samples += counts ? 1 : 0;
-                admin.deleteRecords(IntStream.range(0, partitions)
-                                .boxed()
-                                .collect(Collectors.toMap(
-                                        partition -> new TopicPartition(topic, partition),
-                                        partition -> RecordsToDelete.beforeOffset(-1))))
-                        .all()
-                        .get();
+            Callable<Drain> drain = () -> fillAndDrain(workers, producer, admin, all, backlog);
+            WarmUp.run(run, recorder, () -> WarmUp.Cost.of(drain.call().used()));
+            for (int sample = 0; sample < run.size(SAMPLES, 1); sample++) {
+                Drain done = drain.call();
+                recorder.add("records_per_s", 1000 * done.records() / done.ms());
+                recorder.add("broker_cpu_us_per_record", 1e6 * done.used().broker() / done.records());
+                recorder.noise(done.used().othersPercent());
             }
         }
     }
 
-    private void drainUntil(QueueWorkers workers, long target, boolean counts) throws Exception {
+    /** Only the drain is timed. Its records are deleted afterwards. */
+    private Drain fillAndDrain(
+            QueueWorkers workers,
+            KafkaProducer<byte[], byte[]> producer,
+            Admin admin,
+            List<TopicPartition> partitions,
+            int backlog)
+            throws Exception {
+        workers.pause();
+        long target = workers.delivered() + backlog;
+        for (int record = 0; record < backlog; record++) {
+            TopicPartition partition = partitions.get(record % partitions.size());
+            producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), null, VALUE));
+        }
+        producer.flush();
+        Drain drain = drainUntil(workers, target);
+        admin.deleteRecords(partitions.stream()
+                        .collect(Collectors.toMap(
+                                partition -> partition, partition -> RecordsToDelete.beforeOffset(-1))))
+                .all()
+                .get();
+        return drain;
+    }
+
+    private Drain drainUntil(QueueWorkers workers, long target) throws Exception {
         Broker broker = cluster.broker();
         long records = target - workers.delivered();
         CpuTimes before = CpuTimes.read(broker, List.of(broker));
         long start = System.nanoTime();
         workers.resume();
         TimeLimit.await("the backlog's end", () -> workers.delivered() >= target);
-        double ms = TimeLimit.msSince(start);
-        CpuTimes used = CpuTimes.read(broker, List.of(broker)).since(before);
-        if (counts) {
-            recorder.add("records_per_s", 1000 * records / ms);
-            recorder.add("broker_cpu_us_per_record", 1e6 * used.broker() / records);
-            recorder.noise(used.othersPercent());
-            if (!used.isWarm()) {
-                recorder.notWarm();
-            }
-        }
+        return new Drain(
+                records,
+                TimeLimit.msSince(start),
+                CpuTimes.read(broker, List.of(broker)).since(before));
     }
 
     /** The leader is not the controller, as in the workload "kill" of the benchmark "failover". */
@@ -112,7 +126,7 @@ public final class Queues {
                         .configs(Map.of("min.insync.replicas", "2")));
         try (QueueWorkers workers = new QueueWorkers(cluster.clients(), topic);
                 NumberedWriter writer = new NumberedWriter(cluster.clients(), topic)) {
-            Thread.sleep(run.warmUp(10).toMillis());
+            Thread.sleep(run.sample(10).toMillis());
             TimeLimit.await("deliveries", () -> workers.delivered() > 0);
             workers.takeLongestGapMs();
             cluster.kill(victim);

@@ -58,7 +58,7 @@ public final class SecuredBenchmarks {
                     .with(store("ssl.truststore", store));
             brokers.add(new Broker(product, clients, cluster.start().broker().pids()));
         }
-        new Comparison(run, run.sample(2.5), brokers).warm(workloads, run.rounds(3), run.warmUp(110));
+        new Comparison(run, run.sample(2.5), brokers).warm(workloads, run.rounds(3));
     }
 
     private static String[] store(String prefix, Path file) {
@@ -78,6 +78,6 @@ public final class SecuredBenchmarks {
                 .start()
                 .broker();
         new Comparison(run, run.sample(1.25), List.of(guarded, open))
-                .warm(run.workloads("produce-1KiB"), run.rounds(8), run.warmUp(35));
+                .warm(run.workloads("produce-1KiB"), run.rounds(8));
     }
 }

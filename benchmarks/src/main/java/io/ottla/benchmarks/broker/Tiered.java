@@ -8,6 +8,7 @@ import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Machine;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -74,10 +75,10 @@ public final class Tiered {
         String tail = cluster.clients().create(Clients.topic("tail", 1, 1));
         Machine.sync();
         try (TailReader reader = new TailReader(cluster.clients(), tail)) {
-            long warmAt = System.nanoTime() + run.warmUp(40).toNanos();
-            while (System.nanoTime() < warmAt) {
-                reader.p99During(() -> read(cold, records));
-            }
+            WarmUp.run(
+                    run,
+                    recorder,
+                    () -> WarmUp.Cost.of(cluster.broker(), () -> reader.p99During(() -> read(cold, records))));
             for (int sample = 0; sample < run.rounds(SAMPLES); sample++) {
                 timeRead(cold, records, recorder);
                 double quiet = reader.p99During(() -> {
@@ -104,9 +105,6 @@ public final class Tiered {
         recorder.add("records_per_s", 1000 * read / ms);
         recorder.add("broker_cpu_s_per_GB", used.broker() / (read * 1024 / 1e9));
         recorder.noise(used.othersPercent());
-        if (!used.isWarm()) {
-            recorder.notWarm();
-        }
     }
 
     /** Reads at least so many records from the start with a new consumer, and returns how many. */

@@ -8,6 +8,7 @@ import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Percentiles;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class Transactions {
         try (KafkaProducer<byte[], byte[]> producer =
                 cluster.clients().producer("transactional.id=bench", "linger.ms=5", "batch.size=65536")) {
             producer.initTransactions();
-            WarmUp.run(run.warmUp(480), recorder, () -> {
+            WarmUp.run(run, recorder, () -> {
                 Sample sample = sample(run, broker, producer, topic);
                 return new WarmUp.Cost(sample.cpuMsEach(), sample.used().compilerPercent());
             });

@@ -16,23 +16,22 @@ public final class WarmBenchmarks {
     private WarmBenchmarks() {}
 
     public static void oneNode(Run run) throws Exception {
-        compare(run, 1, run.workloads("produce-1KiB", "produce-100B", "fetch", "end-to-end"), 400);
+        compare(run, 1, run.workloads("produce-1KiB", "produce-100B", "fetch", "end-to-end"));
     }
 
     public static void replicated(Run run) throws Exception {
-        compare(run, 3, run.workloads("replicate-1KiB"), 240);
+        compare(run, 3, run.workloads("replicate-1KiB"));
     }
 
     public static void compression(Run run) throws Exception {
-        compare(run, 1, run.workloads("produce-lz4", "produce-zstd"), 200);
+        compare(run, 1, run.workloads("produce-lz4", "produce-zstd"));
     }
 
     public static void fsync(Run run) throws Exception {
-        compare(run, 1, run.workloads("produce-1KiB", "end-to-end"), 400, "log.flush.interval.messages=1");
+        compare(run, 1, run.workloads("produce-1KiB", "end-to-end"), "log.flush.interval.messages=1");
     }
 
-    private static void compare(Run run, int nodes, List<String> workloads, int warmUpS, String... settings)
-            throws Exception {
+    private static void compare(Run run, int nodes, List<String> workloads, String... settings) throws Exception {
         List<Broker> brokers = new ArrayList<>();
         for (String product : run.brokers(1)) {
             brokers.add(run.cluster(product, nodes, Cluster.SAMPLING)
@@ -40,7 +39,7 @@ public final class WarmBenchmarks {
                     .start()
                     .broker());
         }
-        new Comparison(run, run.sample(SAMPLE_S), brokers).warm(workloads, run.rounds(5), run.warmUp(warmUpS));
+        new Comparison(run, run.sample(SAMPLE_S), brokers).warm(workloads, run.rounds(5));
     }
 
     public static void floor(Run run) throws Exception {
@@ -53,7 +52,7 @@ public final class WarmBenchmarks {
         Broker floor =
                 new Broker(run.comparedWith(Comparison.FLOOR), Clients.of("127.0.0.1:" + port), List.of(server.pid()));
         Broker ottla = run.cluster(Run.OTTLA, 1, Cluster.SAMPLING).start().broker();
-        new Comparison(run, run.sample(SAMPLE_S), List.of(ottla, floor)).warm(workloads, run.rounds(3), run.warmUp(70));
+        new Comparison(run, run.sample(SAMPLE_S), List.of(ottla, floor)).warm(workloads, run.rounds(3));
     }
 
     public static void recordSizes(Run run) throws Exception {
@@ -62,6 +61,6 @@ public final class WarmBenchmarks {
                 .with("message.max.bytes=2097152")
                 .start()
                 .broker();
-        new Comparison(run, run.sample(0.8), List.of(ottla)).warm(workloads, run.rounds(3), run.warmUp(75));
+        new Comparison(run, run.sample(0.8), List.of(ottla)).warm(workloads, run.rounds(3));
     }
 }

@@ -5,11 +5,13 @@ import io.ottla.benchmarks.rig.Clients;
 import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.Percentiles;
 import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -46,7 +48,6 @@ public final class HttpQueues {
         this.producer = producer;
     }
 
-    /** One round that only warms up, and then the samples. */
     public static void measure(Run run) throws Exception {
         Samples.Recorder recorder = run.recorder(Run.OTTLA, "http");
         try (Cluster cluster = run.cluster(Run.OTTLA, 1).startParts();
@@ -63,21 +64,25 @@ public final class HttpQueues {
             HttpQueues queues = new HttpQueues(
                     cluster.http(1), admin.describeCluster().clusterId().get(), producer);
             try {
-                for (int sample = 0; sample <= run.rounds(SAMPLES); sample++) {
-                    double single = queues.jobsPerSecond(run.size(5_000, 200), 1);
-                    double hundreds = queues.jobsPerSecond(10 * run.size(5_000, 200), 100);
-                    Percentiles delay = queues.delays(run.size(5_000, 200) / 10);
-                    if (sample > 0) {
-                        recorder.add("single_jobs_per_s", single);
-                        recorder.add("hundreds_jobs_per_s", hundreds);
-                        recorder.add("produce_to_lease_p50_ms", delay.ms(50));
-                        recorder.add("produce_to_lease_p99_ms", delay.ms(99));
-                    }
+                int jobs = run.size(5_000, 200);
+                WarmUp.run(run, recorder, () -> WarmUp.Cost.of(cluster.broker(), () -> queues.sample(jobs)));
+                for (int sample = 0; sample < run.rounds(SAMPLES); sample++) {
+                    queues.sample(jobs).forEach(recorder::add);
                 }
             } finally {
                 queues.threads.shutdownNow();
             }
         }
+    }
+
+    private Map<String, Double> sample(int jobs) throws Exception {
+        Map<String, Double> metrics = new LinkedHashMap<>();
+        metrics.put("single_jobs_per_s", jobsPerSecond(jobs, 1));
+        metrics.put("hundreds_jobs_per_s", jobsPerSecond(10 * jobs, 100));
+        Percentiles delay = delays(jobs / 10);
+        metrics.put("produce_to_lease_p50_ms", delay.ms(50));
+        metrics.put("produce_to_lease_p99_ms", delay.ms(99));
+        return metrics;
     }
 
     private double jobsPerSecond(int backlog, int atOnce) throws Exception {

@@ -7,6 +7,7 @@ import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.concurrent.Future;
 final class Lookups {
     private static final int CONNECTIONS = 4;
     private static final int SCHEMAS = 50;
-    private static final int QUIET_SAMPLES = 3;
 
     private record Lookup(byte[] request, String expected) {}
 
@@ -46,14 +46,11 @@ final class Lookups {
 
     void measure(Run run) throws Exception {
         Samples.Recorder recorder = run.recorder(Run.OTTLA, "lookup");
-        long deadline = System.nanoTime() + run.warmUp(50).toNanos();
-        int quiet = 0;
-        while (quiet < QUIET_SAMPLES && System.nanoTime() < deadline) {
-            quiet = sample(run.sample(2)).used().isWarm() ? quiet + 1 : 0;
-        }
-        if (quiet < QUIET_SAMPLES) {
-            recorder.notWarm();
-        }
+        WarmUp.run(run, recorder, () -> {
+            Sample sample = sample(run.sample(2));
+            return new WarmUp.Cost(
+                    sample.used().broker() / sample.count(), sample.used().compilerPercent());
+        });
         for (int round = 1; round <= run.rounds(3); round++) {
             Sample sample = sample(run.sample(2));
             recorder.add("lookups_per_s", 1000 * sample.count() / sample.ms());

@@ -1,8 +1,10 @@
 package io.ottla.benchmarks.rest;
 
 import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.Percentiles;
 import io.ottla.benchmarks.rig.Run;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -20,9 +22,14 @@ final class RegistryBench {
         this.nodes = nodes;
     }
 
-    void measure(Run run, int registrations) throws Exception {
-        register(nodes, registrations);
-        register(nodes.subList(0, 1), 3 * registrations);
+    void measure(Run run, Broker cluster, int registrations) throws Exception {
+        WarmUp.run(
+                run,
+                run.recorder(Run.OTTLA, "register"),
+                () -> WarmUp.Cost.of(cluster, () -> {
+                    register(nodes, registrations);
+                    register(nodes.subList(0, 1), registrations);
+                }));
         for (int round = 1; round <= run.rounds(3); round++) {
             record(run.recorder(Run.OTTLA, "register"), register(nodes.subList(0, 1), registrations));
             record(run.recorder(Run.OTTLA, "register-in-turn"), register(nodes, registrations));

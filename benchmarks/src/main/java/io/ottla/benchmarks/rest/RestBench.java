@@ -2,9 +2,8 @@ package io.ottla.benchmarks.rest;
 
 import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.Cluster;
-import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
-import java.time.Duration;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 
@@ -38,39 +37,21 @@ public final class RestBench {
         if (workloads.contains("register")) {
             Cluster nodes = run.cluster(Run.OTTLA, 3).startParts();
             new RegistryBench(List.of(nodes.http(1), nodes.http(2), nodes.http(3)))
-                    .measure(run, run.isSmoke() ? 10 : REGISTRATIONS);
+                    .measure(run, nodes.broker(), run.isSmoke() ? 10 : REGISTRATIONS);
         }
     }
 
     private static void records(Run run, Cluster node) throws Exception {
         int records = Math.max(1, run.size(200_000, 5_000) / RecordsBench.BATCH) * RecordsBench.BATCH;
         RecordsBench bench = new RecordsBench(node.http(1), node.address(1), clusterPath(node), records);
-        if (!warmUp(bench, node.broker(), run.warmUp(50))) {
-            run.recorder(Run.OTTLA, "records").notWarm();
-        }
+        Broker both = node.broker().plus(ProcessHandle.current().pid()); // The Java clients run in this JVM.
+        WarmUp.run(run, run.recorder(Run.OTTLA, "records"), () -> WarmUp.Cost.of(both, () -> bench.round(1)));
         for (int round = 1; round <= run.rounds(3); round++) {
             bench.round(round).forEach((workload, rates) -> {
                 run.recorder(Run.OTTLA, workload).add("records_per_s", rates.http());
                 run.recorder(JAVA_CLIENT, workload).add("records_per_s", rates.javaClient());
             });
         }
-    }
-
-    /** Repeats rounds until the JIT compilers of the node and of this client are nearly idle; false if time ran out. */
-    private static boolean warmUp(RecordsBench bench, Broker node, Duration limit) throws Exception {
-        Broker client = new Broker(
-                JAVA_CLIENT, node.clients(), List.of(ProcessHandle.current().pid()));
-        long deadline = System.nanoTime() + limit.toNanos();
-        for (int round = 1; System.nanoTime() < deadline; round++) {
-            CpuTimes nodeBefore = CpuTimes.read(node, List.of());
-            CpuTimes clientBefore = CpuTimes.read(client, List.of());
-            System.err.println("warm-up: " + bench.round(round));
-            if (CpuTimes.read(node, List.of()).since(nodeBefore).isWarm()
-                    && CpuTimes.read(client, List.of()).since(clientBefore).isWarm()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static String clusterPath(Cluster node) throws Exception {

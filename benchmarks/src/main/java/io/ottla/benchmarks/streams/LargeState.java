@@ -36,9 +36,9 @@ public final class LargeState {
             if (workload.equals(Topologies.MANY_KEYS)) {
                 bench.compare(workload, keys, keys, keys + keys / 5);
             } else {
-                // The first window closes before the sample, because Kafka's first search visits every segment since
-                // 1970.
-                bench.compare(workload, keys / 10, keys / 10 + keys / 100, keys / 10 * 3 + keys / 100);
+                // Two windows close before the sample. Kafka's first search visits every segment since 1970, and the
+                // second window warms its JVM up.
+                bench.compare(workload, keys / 10, keys / 10 * 2 + keys / 100, keys / 10 * 4 + keys / 100);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -28,6 +30,11 @@ final class Rounds {
         boolean isWarm() {
             return metrics.get(Regressions.JIT_PERCENT) <= CpuTimes.MAX_COMPILER_PERCENT;
         }
+
+        WarmUp.Cost cost() {
+            double cpu = metrics.containsKey("cpu_s") ? metrics.get("cpu_s") : metrics.get("cpu_s_per_million");
+            return new WarmUp.Cost(cpu, metrics.get(Regressions.JIT_PERCENT));
+        }
     }
 
     private final Run run;
@@ -36,8 +43,6 @@ final class Rounds {
     private final long records;
     private final int rounds;
     private final List<ApplicationProcess> applications = new ArrayList<>();
-    /** How long each JVM's last round took, with starting and cleaning up. */
-    private final Map<ApplicationProcess, Long> lastNanos = new HashMap<>();
 
     private int started;
 
@@ -49,43 +54,26 @@ final class Rounds {
         this.rounds = run.rounds(3);
     }
 
-    /** Cuts the warm-up short so as to end within the share, unless {@code --warm-up} gives it a limit of its own. */
-    void compare(Duration share) throws Exception {
+    void compare() throws Exception {
         try {
             for (String product : Libraries.PRODUCTS) {
                 applications.add(libraries.launch(product, workload, workload));
             }
-            warmUp(share);
+            warmUp();
             measure();
         } finally {
             applications.forEach(ApplicationProcess::close);
         }
     }
 
-    private void warmUp(Duration share) throws Exception {
-        long start = System.nanoTime();
-        Duration given = run.warmUp(0);
-        List<ApplicationProcess> cold = new ArrayList<>(applications);
-        boolean hasTime = true;
-        while (!cold.isEmpty() && hasTime) {
-            for (ApplicationProcess application : List.copyOf(cold)) {
-                Round round = round(application);
-                System.err.printf(
-                        "%s %s warms up: %.0f %% of the CPU is compilation%n",
-                        application.product(), workload, round.metrics().get(Regressions.JIT_PERCENT));
-                if (round.isWarm()) {
-                    cold.remove(application);
-                }
-            }
-            long spent = System.nanoTime() - start;
-            hasTime = given.isZero()
-                    ? spent + nanosOf(cold) + rounds * nanosOf(applications) < share.toNanos()
-                    : spent < given.toNanos();
+    private void warmUp() throws Exception {
+        Map<Samples.Recorder, Callable<WarmUp.Cost>> samples = new LinkedHashMap<>();
+        for (ApplicationProcess application : applications) {
+            samples.put(
+                    run.recorder(application.product(), workload),
+                    () -> round(application).cost());
         }
-    }
-
-    private long nanosOf(List<ApplicationProcess> some) {
-        return some.stream().mapToLong(lastNanos::get).sum();
+        WarmUp.run(run, samples);
     }
 
     /** A library counts as warm if most of its measured rounds were. */
@@ -107,7 +95,6 @@ final class Rounds {
     }
 
     private Round round(ApplicationProcess application) throws Exception {
-        long start = System.nanoTime();
         String id = application.product() + "-" + workload + "-" + ++started;
         if (workload.equals(Topologies.RESTORE)) {
             commitAllState(id);
@@ -128,7 +115,6 @@ final class Rounds {
         });
         double noise = CpuTimes.read(all, List.of(all)).since(before).othersPercent();
         libraries.deleteTopicsOf(id);
-        lastNanos.put(application, System.nanoTime() - start);
         return new Round(metrics, noise);
     }
 

@@ -8,8 +8,6 @@ import java.util.List;
 
 /** One application on Ottla's engine and on Kafka Streams, against the same node of Ottla. */
 public final class StreamsBench implements AutoCloseable {
-    /** With the runner's own start and end, that makes 12 minutes. */
-    private static final Duration BUDGET = Duration.ofSeconds(690);
     /** One gigabyte. */
     private static final long RESTORED_RECORDS = 1_000_000;
 
@@ -25,7 +23,6 @@ public final class StreamsBench implements AutoCloseable {
 
     /** Throughput, CPU and memory of warm JVMs, and their time to restore. */
     public static void speed(Run run) throws Exception {
-        long deadline = System.nanoTime() + BUDGET.toNanos();
         List<String> workloads =
                 run.workloads("map", "count", "window", "join", "join-grace", "stores", Topologies.RESTORE);
         long backlog = run.size(1_200_000, 30_000);
@@ -39,20 +36,11 @@ public final class StreamsBench implements AutoCloseable {
                         bench.libraries.create(Topologies.STATE), restored, restored, System.currentTimeMillis());
             }
             Machine.sync();
-            int shares = workloads.stream().mapToInt(StreamsBench::sharesOf).sum();
             for (String workload : workloads) {
-                // What one workload does not need goes to the later ones.
-                Duration share = Duration.ofNanos((deadline - System.nanoTime()) * sharesOf(workload) / shares);
-                shares -= sharesOf(workload);
                 long records = workload.equals(Topologies.RESTORE) ? restored : backlog;
-                new Rounds(run, bench.libraries, workload, records).compare(share);
+                new Rounds(run, bench.libraries, workload, records).compare();
             }
         }
-    }
-
-    /** Rounds that open many stores or restore take longer. */
-    private static int sharesOf(String workload) {
-        return List.of("stores", Topologies.RESTORE).contains(workload) ? 3 : 2;
     }
 
     private void writeBacklog(long records) throws Exception {

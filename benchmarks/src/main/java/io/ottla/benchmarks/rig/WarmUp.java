@@ -1,8 +1,6 @@
-package io.ottla.benchmarks.broker;
+package io.ottla.benchmarks.rig;
 
 import io.ottla.benchmarks.results.Samples;
-import io.ottla.benchmarks.rig.CpuTimes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,29 +8,43 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * Decides when a broker is warm: its CPU for a unit of work has stopped falling, and its JIT compiler is nearly idle. The second
+ * Decides when a product is warm: its CPU for a unit of work has stopped falling, and its JIT compiler is nearly idle. The second
  * condition is needed because that cost is also flat while the compiler works through a long queue.
  */
-final class WarmUp {
+public final class WarmUp {
+    /** For each workload. */
+    private static final int LIMIT_S = 600;
+
     private static final int WINDOW = 3;
     private static final double MAX_FALL = 0.05;
 
     private final List<Double> costs = new ArrayList<>();
     private final List<Double> compilerPercents = new ArrayList<>();
 
-    /** What a sample cost the broker: CPU for a unit of work, and the share of compilation. */
-    record Cost(double cpu, double compilerPercent) {}
+    /** What a sample cost the product: CPU for a unit of work, and the share of compilation. */
+    public record Cost(double cpu, double compilerPercent) {
+        /** For samples that all do the same amount of work. */
+        public static Cost of(CpuTimes used) {
+            return new Cost(used.broker(), used.compilerPercent());
+        }
 
-    /** Takes samples until the broker is warm. If the limit passes first, the results say so. */
-    static void run(Duration limit, Samples.Recorder recorder, Callable<Cost> sample) throws Exception {
-        run(limit, Map.of(recorder, sample));
+        public static Cost of(Broker product, TimeLimit.Step work) throws Exception {
+            CpuTimes before = CpuTimes.read(product, List.of(product));
+            work.run();
+            return of(CpuTimes.read(product, List.of(product)).since(before));
+        }
     }
 
-    /** The same for several brokers, in turn. A broker that is warm gets no more samples. */
-    static void run(Duration limit, Map<Samples.Recorder, Callable<Cost>> samples) throws Exception {
+    /** Takes samples until the product is warm. If the limit passes first, the results say so. */
+    public static void run(Run run, Samples.Recorder recorder, Callable<Cost> sample) throws Exception {
+        run(run, Map.of(recorder, sample));
+    }
+
+    /** The same for several products, in turn. A product that is warm gets no more samples. */
+    public static void run(Run run, Map<Samples.Recorder, Callable<Cost>> samples) throws Exception {
         Map<Samples.Recorder, WarmUp> warming = new LinkedHashMap<>();
         samples.keySet().forEach(recorder -> warming.put(recorder, new WarmUp()));
-        long deadline = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + run.warmUp(LIMIT_S).toNanos();
         while (!warming.isEmpty() && System.nanoTime() < deadline) {
             for (Map.Entry<Samples.Recorder, WarmUp> entry : warming.entrySet()) {
                 Cost cost = samples.get(entry.getKey()).call();
