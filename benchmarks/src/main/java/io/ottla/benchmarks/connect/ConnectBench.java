@@ -67,7 +67,7 @@ public final class ConnectBench {
 
             ConnectWorkloads load = workloads(product, api, cluster, peers);
             if (workloads.contains("files")) {
-                load.copyFiles();
+                load.copyFiles(cluster.broker());
             }
             if (workloads.contains("add")) {
                 load.addConnector();

@@ -1,14 +1,17 @@
 package io.ottla.benchmarks.connect;
 
 import io.ottla.benchmarks.results.Samples;
+import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import io.ottla.benchmarks.rig.WarmUp;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -21,15 +24,15 @@ import java.util.stream.Stream;
  * @param processes the node, and then Kafka's worker if that is measured
  */
 record ConnectWorkloads(Run run, String product, ConnectRest api, Path dir, List<ProcessHandle> processes) {
-    private static final int WARM_UP_ROUNDS = 2;
     private static final long WINDOW_MS = 2_000;
+    private static final String COPY = "copy";
 
     private static final List<String> OTHERS =
             IntStream.range(0, 100).mapToObj(number -> "clock" + number).toList();
     private static final String CLOCK = "io.ottla.benchmarks.connect.ClockSource";
 
     /** One sink runs throughout. Each round adds a source that reads the file, and is timed from its first output. */
-    void copyFiles() throws Exception {
+    void copyFiles(Broker node) throws Exception {
         Samples.Recorder recorder = run.recorder(product, "files");
         int records = run.size(200_000, 20_000);
         Path lines = dir.resolve("lines");
@@ -38,31 +41,41 @@ record ConnectWorkloads(Run run, String product, ConnectRest api, Path dir, List
                 writer.write("x".repeat(1024) + "\n");
             }
         }
-        String topic = "copy";
-        Path out = Files.createFile(dir.resolve(topic));
-        createSink(topic);
-        for (int round = 1 - WARM_UP_ROUNDS; round <= run.rounds(3); round++) {
-            api.create(
-                    topic + round,
-                    Map.of("connector.class", "FileStreamSource", "file", lines.toString(), "topic", topic));
-            await(() -> Files.size(out) > 0);
-            long begun = System.nanoTime();
-            long node = cpuNanos(processes.stream().limit(1));
-            long worker = cpuNanos(workers());
-            await(() -> Files.size(out) >= Files.size(lines));
-            if (round > 0) {
-                recorder.add("records_per_s", records * 1_000_000_000L / (System.nanoTime() - begun));
-                worker = cpuNanos(workers()) - worker;
-                recorder.add("worker_cpu_ns_per_record", worker / records);
-                recorder.add(
-                        "worker_and_node_cpu_ns_per_record",
-                        (worker + cpuNanos(processes.stream().limit(1)) - node) / records);
-            }
-            api.delete(topic + round);
-            Files.write(out, new byte[0]);
+        Files.createFile(dir.resolve(COPY));
+        createSink(COPY);
+        Broker all = new Broker(
+                product,
+                node.clients(),
+                Stream.concat(processes.stream().limit(1), workers())
+                        .map(ProcessHandle::pid)
+                        .toList());
+        WarmUp.run(run, recorder, () -> WarmUp.Cost.of(all, () -> copy(lines, records)));
+        for (int round = 1; round <= run.rounds(3); round++) {
+            copy(lines, records).forEach(recorder::add);
         }
-        api.delete(topic + "-sink");
+        api.delete(COPY + "-sink");
         Files.delete(lines);
+    }
+
+    private Map<String, Long> copy(Path lines, int records) throws Exception {
+        Path out = dir.resolve(COPY);
+        String source = COPY + System.nanoTime();
+        api.create(source, Map.of("connector.class", "FileStreamSource", "file", lines.toString(), "topic", COPY));
+        await(() -> Files.size(out) > 0);
+        long begun = System.nanoTime();
+        long node = cpuNanos(processes.stream().limit(1));
+        long worker = cpuNanos(workers());
+        await(() -> Files.size(out) >= Files.size(lines));
+        Map<String, Long> metrics = new LinkedHashMap<>();
+        metrics.put("records_per_s", records * 1_000_000_000L / (System.nanoTime() - begun));
+        worker = cpuNanos(workers()) - worker;
+        metrics.put("worker_cpu_ns_per_record", worker / records);
+        metrics.put(
+                "worker_and_node_cpu_ns_per_record",
+                (worker + cpuNanos(processes.stream().limit(1)) - node) / records);
+        api.delete(source);
+        Files.write(out, new byte[0]);
+        return metrics;
     }
 
     void addConnector() throws Exception {
