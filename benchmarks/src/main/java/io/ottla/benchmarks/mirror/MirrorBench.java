@@ -20,7 +20,7 @@ public final class MirrorBench {
     private static final int BACKLOG_PARTITIONS = 6;
     private static final int FAILOVER_PARTITIONS = 100;
     private static final int ROUND_TRIP_MS = 100;
-    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final String NO_AUTO_CREATION = "auto.create.topics.enable=false";
 
     private interface Step {
@@ -29,14 +29,14 @@ public final class MirrorBench {
 
     private final Run run;
     private final Cluster east;
-    /** 0.25 GB of warm-up, then 1 GB. */
+    /** 6 GB of warm-up, then 1 GB. */
     private final long records;
 
     private Broker source;
 
     private MirrorBench(Run run) throws Exception {
         this.run = run;
-        records = run.size(1_220_000, 200_000);
+        records = run.size(6_860_000, 700_000);
         east = run.cluster("east", 1, NO_AUTO_CREATION).startParts();
         source = east.broker();
     }
@@ -85,13 +85,13 @@ public final class MirrorBench {
         run.recorder(copier.name(), "delay").add("added_p99_ms", delays.ms(99));
     }
 
-    /** Near, the first fifth of the records is warm-up. Far, the first hundredth is, and the time is limited. */
+    /** Near, only the last seventh of the records is timed. Far, the first hundredth is warm-up, and the time is limited. */
     private void copy(Copier copier, boolean far) throws Exception {
         Topic copy = copier.copyOf("backlog", BACKLOG_PARTITIONS);
         try (Admin admin = copy.admin()) {
             admin.listTopics().names().get(); // The client is connected before copying begins.
             Broker side = copier.start();
-            long from = copy.await(admin, records / (far ? 100 : 5));
+            long from = copy.await(admin, far ? records / 100 : records / 7 * 6);
             long start = System.nanoTime();
             CpuTimes before = CpuTimes.read(side, List.of(side, source));
             long to = from;
@@ -113,6 +113,9 @@ public final class MirrorBench {
                 recorder.add("cpu_s_per_GB", used.broker() / gigabytes);
                 recorder.add("cpu_without_jit_s_per_GB", used.withoutCompiler() / gigabytes);
                 recorder.add("rss_MiB", side.residentMiB());
+                if (!used.isWarm()) {
+                    recorder.notWarm();
+                }
             }
         }
     }
