@@ -73,6 +73,9 @@ public final class Queues {
                 recorder.add("records_per_s", 1000 * done.records() / done.ms());
                 recorder.add("broker_cpu_us_per_record", 1e6 * done.used().broker() / done.records());
                 recorder.noise(done.used().othersPercent());
+                if (!done.used().isWarm()) {
+                    recorder.notWarm();
+                }
             }
         }
     }

@@ -105,6 +105,9 @@ public final class Tiered {
         recorder.add("records_per_s", 1000 * read / ms);
         recorder.add("broker_cpu_s_per_GB", used.broker() / (read * 1024 / 1e9));
         recorder.noise(used.othersPercent());
+        if (!used.isWarm()) {
+            recorder.notWarm();
+        }
     }
 
     /** Reads at least so many records from the start with a new consumer, and returns how many. */

@@ -2,6 +2,7 @@ package io.ottla.benchmarks.rest;
 
 import io.ottla.benchmarks.rig.Broker;
 import io.ottla.benchmarks.rig.Cluster;
+import io.ottla.benchmarks.rig.CpuTimes;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.WarmUp;
 import java.util.List;
@@ -44,14 +45,23 @@ public final class RestBench {
     private static void records(Run run, Cluster node) throws Exception {
         int records = Math.max(1, run.size(200_000, 5_000) / RecordsBench.BATCH) * RecordsBench.BATCH;
         RecordsBench bench = new RecordsBench(node.http(1), node.address(1), clusterPath(node), records);
-        Broker both = node.broker().plus(ProcessHandle.current().pid()); // The Java clients run in this JVM.
-        WarmUp.run(run, run.recorder(Run.OTTLA, "records"), () -> WarmUp.Cost.of(both, () -> bench.round(1)));
+        WarmUp.run(run, run.recorder(Run.OTTLA, "records"), () -> costOfRound(bench, node.broker()));
         for (int round = 1; round <= run.rounds(3); round++) {
             bench.round(round).forEach((workload, rates) -> {
                 run.recorder(Run.OTTLA, workload).add("records_per_s", rates.http());
                 run.recorder(JAVA_CLIENT, workload).add("records_per_s", rates.javaClient());
             });
         }
+    }
+
+    /** The Java clients run in this JVM, whose compiler must be nearly idle too. */
+    private static WarmUp.Cost costOfRound(RecordsBench bench, Broker node) throws Exception {
+        Broker client = new Broker(
+                JAVA_CLIENT, node.clients(), List.of(ProcessHandle.current().pid()));
+        CpuTimes before = CpuTimes.read(client, List.of());
+        WarmUp.Cost ofNode = WarmUp.Cost.of(node, () -> bench.round(1));
+        double ofClient = CpuTimes.read(client, List.of()).since(before).compilerPercent();
+        return new WarmUp.Cost(ofNode.cpu(), Math.max(ofNode.compilerPercent(), ofClient));
     }
 
     private static String clusterPath(Cluster node) throws Exception {
