@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
@@ -93,5 +94,10 @@ public record BrokerImage(
                 nowFenced,
                 nowLeaving,
                 endpoints);
+    }
+
+    /** Whether its process is among those that are opening their logs, and is not about to stop. */
+    public boolean isStarting(Set<UUID> starting) {
+        return starting.contains(incarnation) && !inControlledShutdown;
     }
 }

@@ -104,7 +104,7 @@ public final class ElectionDecisions {
     /** A node with a stalled directory serves before the logs there are open. */
     private boolean isOpening(BrokerImage node, BooleanSupplier hasReported) {
         return node.fenced()
-                ? starting.contains(node.incarnation()) && !node.inControlledShutdown()
+                ? node.isStarting(starting)
                 : !defaults.stalls().isWell(node.id()) && !hasReported.getAsBoolean();
     }
 

@@ -64,9 +64,7 @@ public final class SharePartition {
         long draw();
 
         /** Where the leader epochs begin in the partition's log. */
-        default List<EpochStart> epochs() {
-            return List.of();
-        }
+        List<EpochStart> epochs();
 
         /** Members have lost so many records, because their locks have expired. */
         default void locksExpired(long records) {}

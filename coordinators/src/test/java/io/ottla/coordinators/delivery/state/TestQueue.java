@@ -2,6 +2,7 @@ package io.ottla.coordinators.delivery.state;
 
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.TestState;
+import io.ottla.storage.EpochStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,5 +127,10 @@ final class TestQueue implements SharePartition.Host {
 
     DeliveryTally tally() {
         return partition.tally().orElseThrow();
+    }
+
+    @Override
+    public List<EpochStart> epochs() {
+        return List.of();
     }
 }

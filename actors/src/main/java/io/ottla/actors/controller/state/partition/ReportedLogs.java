@@ -65,15 +65,16 @@ public final class ReportedLogs {
             overdue = nowMs - waitsSinceMs >= waitMs;
         }
 
-        /** Whether this replica's node is there, and has yet to open the log. A node that keeps failing at that counts as absent. */
-        boolean isOpening(BrokerImage broker, Set<UUID> starting) {
+        /** Notes an attempt of this replica's node, if it is there and has yet to open the log. Returns whether the election lets it try. */
+        boolean letOpen(BrokerImage broker, Set<UUID> starting) {
             Report report = byBroker.get(broker.id());
             boolean opening = broker.fenced()
-                    ? starting.contains(broker.incarnation()) && !broker.inControlledShutdown()
+                    ? broker.isStarting(starting)
                     : report == null || !report.incarnation().equals(broker.incarnation());
             if (!opening) {
                 return false;
             }
+            // A node that keeps failing counts as absent.
             Set<UUID> processes = attempts.computeIfAbsent(broker.id(), unused -> new HashSet<>());
             if (processes.size() < MAX_ATTEMPTS) {
                 processes.add(broker.incarnation());
@@ -157,9 +158,11 @@ public final class ReportedLogs {
             Reports reports = each.getValue();
             Optional<PartitionImage> partition = leaderless(image, each.getKey(), reports.leaderEpoch);
             partition.ifPresent(current -> {
-                boolean opening = current.replicas().stream()
-                        .map(image.brokers()::get)
-                        .anyMatch(broker -> broker != null && reports.isOpening(broker, tend.starting()));
+                boolean opening = false;
+                for (int id : current.replicas()) {
+                    BrokerImage broker = image.brokers().get(id);
+                    opening |= broker != null && reports.letOpen(broker, tend.starting());
+                }
                 if (opening && !acceptsLoss.test(each.getKey().topicId())) {
                     reports.waitsInEpoch = NO_WAIT;
                 }
