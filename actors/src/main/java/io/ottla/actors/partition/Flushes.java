@@ -19,6 +19,11 @@ final class Flushes {
     private final PartitionLog log;
     private boolean forcing;
 
+    /** Whether an fsync of the whole log has yet to begin, and whether the running one is such a one. */
+    private boolean demanded;
+
+    private boolean forcingOnDemand;
+
     Flushes(Replica replica, PartitionLog log) {
         this.replica = replica;
         this.log = log;
@@ -37,7 +42,14 @@ final class Flushes {
     boolean isSafe() {
         return safeEnd() >= log.view().logEndOffset()
                 && log.safeStart() >= log.view().logStartOffset()
-                && !awaitsCut();
+                && !awaitsCut()
+                && !demanded
+                && !forcingOnDemand;
+    }
+
+    /** The log is not safe until all that it has now is forced, whatever the topic asks for. */
+    void demand() {
+        demanded = true;
     }
 
     /** Whether a truncation is not forced yet. */
@@ -53,11 +65,14 @@ final class Flushes {
     void startIfDue() {
         long now = replica.nowMs();
         WorkWatch watch = replica.handle().work().flush();
-        if (forcing || !(watch.isFailing() || log.isFlushDue(now))) {
+        boolean whole = demanded || watch.isFailing();
+        if (forcing || !(whole || log.isFlushDue(now))) {
             return;
         }
         forcing = true;
-        FlushTicket ticket = watch.step(() -> watch.isFailing() ? log.prepareFlush(now) : log.prepareDueFlush(now));
+        forcingOnDemand = demanded;
+        demanded = false;
+        FlushTicket ticket = watch.step(() -> whole ? log.prepareFlush(now) : log.prepareDueFlush(now));
         LogDirectory directory = replica.home().directory();
         Executor threads = replica.flushes(ticket, areAwaited() || awaitsCut());
         var unused = CompletableFuture.runAsync(
@@ -85,6 +100,7 @@ final class Flushes {
             return;
         }
         forcing = false;
+        forcingOnDemand = false;
         if (forced.failure() != null) {
             throw new StorageException(replica.handle().id() + ": forcing the log failed", forced.failure());
         }

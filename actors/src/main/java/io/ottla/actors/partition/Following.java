@@ -2,6 +2,7 @@ package io.ottla.actors.partition;
 
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.partition.state.Arrival;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.actors.partition.state.FollowerLogView;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * A follower replica. It copies the leader's log byte for byte.
  *
  * <p>Fetching from an offset acknowledges everything below it, so with {@code flush.messages=1} the next fetch waits for the disk.
- * So it does after a cut.
+ * So it does after a cut, and before a move counts on the copy.
  * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
  * If tiered storage has more than its whole log, it gives that log up.
  */
@@ -32,6 +33,7 @@ final class Following extends OnlineReplica {
 
     private int leaderEpoch;
     private LeaderFeed feed = LeaderFeed.NONE;
+    private Arrival arrival = new Arrival();
 
     /** The role that the feed serves; null without a feed. */
     private Partition.@Nullable Follow role;
@@ -129,6 +131,7 @@ final class Following extends OnlineReplica {
         role = null;
         lastCut = null;
         isCompared = false;
+        arrival = new Arrival();
         replica.handle().setFollowerLag(0);
         replica.handle().setFollowerStatus(null);
         feed.close();
@@ -143,6 +146,7 @@ final class Following extends OnlineReplica {
         if (!feed.answerReceived()) {
             return guarded(this::fetchOnceSafe);
         }
+        arrival.told(answer.highWatermark());
         EpochEndOffset diverging = answer.diverging();
         if (diverging != null) {
             return align(FollowerState.onDivergence(ownLog(), diverging));
@@ -321,12 +325,24 @@ final class Following extends OnlineReplica {
         return log.view().logEndOffset() > endBefore;
     }
 
+    private boolean isBeingAdded() {
+        return replica.wanted().role().orElse(null) instanceof Partition.Follow follow
+                && follow.partition().addingReplicas().contains(replica.nodeId())
+                && !follow.partition().isr().contains(replica.nodeId());
+    }
+
     private void fetchOnceSafe() {
+        if (isBeingAdded()
+                && replica.hasRoom()
+                && arrival.beginsForce(log.view().logEndOffset(), replica.uptimeMs())) {
+            log.flushes().demand();
+        }
         log.flushes().startIfDue();
         owesFetch = !log.flushes().isSafe();
         if (owesFetch) {
             feed.waitForDisk();
         } else {
+            arrival.fetches(replica.uptimeMs());
             feed.fetch(position());
         }
     }

@@ -87,6 +87,49 @@ class DurableReplicaTest {
     }
 
     @Test
+    void theTargetOfAMoveForcesItsCopyBeforeItCanJoin() {
+        ScriptedReplica replica = new ScriptedReplica(disk, LogConfig.DEFAULT);
+        replica.tell(new Partition.Follow(Images.movingToNodeOne(1)));
+        replica.pass(ScriptedReplica.JOB_MS);
+
+        send(replica, 0, 2);
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(0L, 1L);
+        send(replica, 1, 2);
+        assertThat(replica.fetches).hasSize(2);
+        replica.pass(ScriptedReplica.JOB_MS);
+        send(replica, 2, 3);
+
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(0L, 1L, 2L, 3L);
+        assertThat(afterPowerFailure().logEndOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void theTargetOfAMoveForcesAgainAfterAPauseAndUnderAnotherLeader() {
+        ScriptedReplica replica = new ScriptedReplica(disk, LogConfig.DEFAULT);
+        replica.tell(new Partition.Follow(Images.movingToNodeOne(1)));
+        replica.pass(ScriptedReplica.JOB_MS);
+        send(replica, 0, 1);
+        replica.pass(60_000);
+
+        send(replica, 1, 2);
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(0L, 1L);
+        replica.pass(ScriptedReplica.JOB_MS);
+        send(replica, 2, 3);
+        replica.tell(new Partition.Follow(Images.movingToNodeOne(2)));
+        assertThat(replica.fetches).isEmpty();
+        replica.pass(ScriptedReplica.JOB_MS);
+
+        assertThat(replica.fetches).extracting(FetchFrom::offset).containsExactly(3L);
+        assertThat(afterPowerFailure().logEndOffset()).isEqualTo(3);
+    }
+
+    private static void send(ScriptedReplica replica, long offset, long highWatermark) {
+        MemoryRecords batch =
+                MemoryRecords.withRecords(offset, Compression.NONE, 1, new SimpleRecord(Fixture.NOW, new byte[1]));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batch, highWatermark, 0));
+    }
+
+    @Test
     void anIdleLeaderThatBecomesDurableForcesWhatItHasAcknowledged() {
         ScriptedReplica replica = leaderOfThreeRecords(LogConfig.DEFAULT);
 

@@ -86,4 +86,19 @@ public final class Images {
                 leaderEpoch,
                 partitionEpoch);
     }
+
+    /** A partition that moves from node 2, which leads, to node 1. */
+    static PartitionImage movingToNodeOne(int epoch) {
+        return new PartitionImage(
+                0,
+                List.of(1, 2),
+                List.of(2),
+                List.of(),
+                PartitionImage.NO_LEADER,
+                List.of(1),
+                List.of(2),
+                2,
+                epoch,
+                epoch);
+    }
 }
