@@ -1,14 +1,19 @@
 package io.ottla.actors.node;
 
+import akka.actor.ExtendedActorSystem;
+import akka.actor.PoisonPill;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.cluster.typed.ClusterSingleton;
-import akka.cluster.typed.SingletonActor;
+import akka.cluster.singleton.ClusterSingletonManager;
+import akka.cluster.singleton.ClusterSingletonManagerSettings;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
+import io.ottla.actors.controller.client.ControllerProxy;
 import io.ottla.actors.controller.singleton.ControllerGuardian;
 import io.ottla.actors.controller.singleton.ControllerHost;
 import io.ottla.actors.controller.singleton.PlacementWarnings;
@@ -53,7 +58,22 @@ final class ControllerOfNode {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
             return ControllerGuardian.create(host, decisions(started, membership), endNode);
         });
-        return ClusterSingleton.get(system).init(SingletonActor.of(guardian, "controller"));
+        // Older nodes find the controller at the path that Akka's typed singleton gives it.
+        String[] names = VitalActor.CONTROLLER.path().split("/", -1);
+        ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+        ClusterSingletonManagerSettings singleton =
+                ClusterSingletonManagerSettings.create(classic).withSingletonName(names[1]);
+        classic.systemActorOf(
+                ClusterSingletonManager.props(Adapter.props(() -> guardian), PoisonPill.getInstance(), singleton),
+                names[0]);
+        ActorRef<Controller.Command> proxy = system.systemActorOf(
+                ControllerProxy.create(
+                        "/system/" + VitalActor.CONTROLLER.path(),
+                        singleton.role().get()),
+                VitalActor.CONTROLLER_PROXY.path(),
+                DispatcherSelector.fromConfig("akka.actor.internal-dispatcher"));
+        vitals.over(VitalActor.CONTROLLER_PROXY, proxy);
+        return proxy;
     }
 
     private static ControllerDecisions decisions(BrokerSettings settings, Membership membership) {

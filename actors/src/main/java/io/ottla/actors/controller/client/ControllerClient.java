@@ -34,7 +34,7 @@ public final class ControllerClient {
     private final ActorSystem<?> system;
     private final MetadataCache metadata;
 
-    /** A client of the controller behind this reference (its singleton proxy). */
+    /** A client of the controller behind this reference (a {@link ControllerProxy}). */
     public ControllerClient(ActorRef<Controller.Command> controller, ActorSystem<?> system, MetadataCache metadata) {
         this.sender = new RequestSender(controller, system);
         this.system = system;

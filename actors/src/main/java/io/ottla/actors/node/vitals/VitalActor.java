@@ -26,6 +26,9 @@ public enum VitalActor {
      */
     CONTROLLER("singletonManagercontroller/controller"),
 
+    /** Passes this node's commands on to the controller. */
+    CONTROLLER_PROXY("controller-proxy"),
+
     /** Registers the node, applies the metadata, and has the replicas. */
     BROKER("ottla-broker"),
 
