@@ -113,6 +113,19 @@ class AdministrationTest {
     }
 
     @Test
+    void aMoveAlsoPinsThePartitionsThatAreThereAlready() throws Exception {
+        create("staying", 1);
+        operator.run(0, "cluster balance --unpin staying");
+        String unpinned = operator.run(0, "cluster balance --json");
+        int before = Integer.parseInt(unpinned.replaceAll("(?s).*\"pinnedPartitions\" ?: (\\d+).*", "$1"));
+
+        assertThat(operator.run(0, "partition move staying --nodes 1 --execute"))
+                .contains("there already");
+
+        awaitOutput("cluster balance --json", "\"pinnedPartitions\" : " + (before + 1) + ",");
+    }
+
+    @Test
     void aThrottleHoldsAMoveBackAndEndsWithIt() throws Exception {
         create("slow", 1);
         fill("slow", 20_000);

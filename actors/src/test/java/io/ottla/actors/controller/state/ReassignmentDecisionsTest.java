@@ -128,6 +128,13 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
+    void theSameTargetAgainKeepsWhereTheMoveBegan() {
+        MetadataImage moving = Clusters.inSync(reassigned(image, 3, 4), "orders", 1, 2, 3);
+
+        assertThat(orders(reassigned(moving, 3, 4))).isEqualTo(orders(moving));
+    }
+
+    @Test
     void withoutALeaderAnotherTargetKeepsAnAddedReplicaThatHasBeenInSync() {
         MetadataImage moving = Clusters.inSync(reassigned(image, 3, 4), "orders", 1, 2, 3);
         MetadataImage crashed = Clusters.restarted(Clusters.fenced(moving, 1, 2, 3), 3, List.of(), Optional.empty());

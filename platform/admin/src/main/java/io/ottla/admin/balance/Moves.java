@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -77,6 +79,20 @@ public final class Moves {
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
         plan.forEach(move -> wanted.put(move.name(), Optional.of(new NewPartitionReassignment(move.to()))));
         alter(wanted, "started");
+    }
+
+    /** Keeps the balancer off those of these partitions that stand still and are whole. Without numbers, all of the topic count. */
+    public void pin(String topic, List<Integer> numbers) {
+        Set<TopicPartition> moving = reassignments().keySet();
+        Map<TopicPartition, Optional<NewPartitionReassignment>> staying = new HashMap<>();
+        for (TopicPartitionInfo partition : Partitions.of(admin, topic, numbers)) {
+            TopicPartition name = new TopicPartition(topic, partition.partition());
+            if (!moving.contains(name)
+                    && partition.isr().size() == partition.replicas().size()) {
+                staying.put(name, Optional.of(new NewPartitionReassignment(Partitions.ids(partition.replicas()))));
+            }
+        }
+        alter(staying, "pinned");
     }
 
     /** Changes the limit of the running moves; null lifts it. */

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.cluster;
 
+import io.ottla.server.address.HostAndPort;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
@@ -90,7 +91,10 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         Table table = new Table("BROKER", "ADDRESS", "RACK", "STATE");
         cluster.brokers()
                 .forEach(broker -> table.row(
-                        broker.id(), broker.host() + ":" + broker.port(), Words.orDash(broker.rack()), broker.state()));
+                        broker.id(),
+                        new HostAndPort(broker.host(), broker.port()),
+                        Words.orDash(broker.rack()),
+                        broker.state()));
         table.print(out);
         if (!cluster.nodesWithoutBroker().isEmpty()) {
             Table others = new Table("NODE", "HOST", "ROLES", "STATE");

@@ -105,6 +105,10 @@ final class PartitionMoveCommand implements Callable<Integer> {
         output.print(console.out(), plan, table::print);
         console.out().flush();
         planned.warnings().forEach(console.err()::println);
+        if (execute) {
+            // The balancer would take the partitions that are on these nodes already.
+            moves.pin(topic, numbers.list);
+        }
         if (plan.isEmpty()) {
             return "the replicas are there already";
         }

@@ -51,6 +51,10 @@ public final class Moves {
      * dropped on the way: also a replica that an earlier reassignment was adding stays until the new one is complete.
      */
     public static PartitionDraft begin(PartitionDraft draft, PartitionImage partition, List<Integer> target) {
+        if (partition.isReassigning() && target.equals(target(partition))) {
+            // Kafka's tool sends a plan again to change its throttle. A cancel must still know where the move began.
+            return draft;
+        }
         List<Integer> present = holders(partition);
         List<Integer> adding = new ArrayList<>(target);
         adding.removeAll(present);
