@@ -142,6 +142,11 @@ public final class Node implements AutoCloseable {
         return run.loginObstacle();
     }
 
+    /** Why the next node should not restart yet, if it should not. */
+    Optional<String> restartObstacle() {
+        return run.restartObstacle();
+    }
+
     /** Completes when the node has ended by {@link #close} or {@link #kill}; fails when it ended by itself for good. */
     public CompletionStage<?> whenTerminated() {
         return ended;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class NodeProcess {
     /** Set for a node that shall end when its standard input does: with the process that started it. */
     public static final String ENDS_WITH_INPUT = "ottla.ends.with.input";
 
-    private static final long LOGIN_CHECK_INTERVAL_MS = 50;
+    private static final long CHECK_INTERVAL_MS = 50;
 
     private final NodeOptions options;
     private final PrintStream out;
@@ -89,29 +90,33 @@ public final class NodeProcess {
             exitCode = 1;
             throw e;
         }
-        if (awaitLogins(node)) {
+        // A rolling restart must stop at a node that admits nobody.
+        if (awaitNo(node::loginObstacle, node)) {
             announce(node);
         }
         if (options.mode() == NodeOptions.Mode.START) {
             Codecs.tryAll();
         }
+        if (Systemd.listens() && awaitNo(node::restartObstacle, node)) {
+            notifySystemd();
+        }
         return untilTerminated(node);
     }
 
-    /** A rolling restart must stop at a node that admits nobody. Returns false if the node ends first. */
-    private boolean awaitLogins(Node node) {
+    /** Returns false if the node ends first. */
+    private boolean awaitNo(Supplier<Optional<String>> obstacles, Node node) {
         CompletableFuture<?> ended = node.whenTerminated().toCompletableFuture();
         Optional<String> logged = Optional.empty();
         while (!ending && !ended.isDone()) {
-            Optional<String> obstacle = node.loginObstacle();
+            Optional<String> obstacle = obstacles.get();
             if (obstacle.isEmpty()) {
                 return true;
             }
-            if (!obstacle.equals(logged)) {
+            if (logged.isEmpty() || !withoutNumbers(obstacle.get()).equals(withoutNumbers(logged.get()))) {
                 log().info("the node is not ready yet: {}", obstacle.get());
                 logged = obstacle;
             }
-            Awaits.pause(LOGIN_CHECK_INTERVAL_MS);
+            Awaits.pause(CHECK_INTERVAL_MS);
         }
         return false;
     }
@@ -128,8 +133,18 @@ public final class NodeProcess {
                     ProcessAge.seconds(Instant.now()),
                     launcher));
             out.flush();
+        }
+    }
+
+    private synchronized void notifySystemd() {
+        if (!ending) {
             Systemd.notifyReady();
         }
+    }
+
+    /** A count that falls is no new obstacle. */
+    private static String withoutNumbers(String reason) {
+        return reason.replaceAll("\\d+", "");
     }
 
     private static void endWithInput() {

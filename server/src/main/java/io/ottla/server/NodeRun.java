@@ -26,6 +26,7 @@ final class NodeRun implements AutoCloseable {
     private final BrokerSettings settings;
     private final CompletionStage<?> terminated;
     private final List<HealthCheck> logins;
+    private final HealthCheck broker;
     private final NodeResources stop;
     private final NodeResources crash;
     private boolean ended;
@@ -34,6 +35,7 @@ final class NodeRun implements AutoCloseable {
      * A node that serves.
      *
      * @param logins are ready when it can authenticate its users
+     * @param broker is ready when its replicas have caught up
      * @param stop ends it in order
      * @param crash ends it when there is no time or nobody to take leave of
      */
@@ -42,12 +44,14 @@ final class NodeRun implements AutoCloseable {
             BrokerSettings settings,
             CompletionStage<?> terminated,
             List<HealthCheck> logins,
+            HealthCheck broker,
             NodeResources stop,
             NodeResources crash) {
         this.options = options;
         this.settings = settings;
         this.terminated = terminated;
         this.logins = logins;
+        this.broker = broker;
         this.stop = stop;
         this.crash = crash;
     }
@@ -78,7 +82,16 @@ final class NodeRun implements AutoCloseable {
 
     /** Why it cannot authenticate its users, if it cannot. */
     Optional<String> loginObstacle() {
-        return logins.stream()
+        return obstacle(logins);
+    }
+
+    /** Why the next node should not restart yet, if it should not. */
+    Optional<String> restartObstacle() {
+        return obstacle(List.of(broker));
+    }
+
+    private static Optional<String> obstacle(List<HealthCheck> checks) {
+        return checks.stream()
                 .map(HealthCheck::check)
                 .filter(Health.NotReady.class::isInstance)
                 .map(found -> ((Health.NotReady) found).reason())

@@ -192,6 +192,7 @@ final class NodeStartup {
                 settings.broker(),
                 ActorSystems.whenTerminated(system, Duration.ofMinutes(2)),
                 started.logins(),
+                health,
                 resources,
                 crash(node, http));
     }

@@ -10,11 +10,13 @@ final class Systemd {
 
     private Systemd() {}
 
-    /** Does nothing outside of such a unit. The JDK has no Unix datagram sockets, so systemd's own tool sends it. */
+    /** Whether the process runs in such a unit. */
+    static boolean listens() {
+        return System.getenv("NOTIFY_SOCKET") != null;
+    }
+
+    /** The JDK has no Unix datagram sockets, so systemd's own tool sends it. */
     static void notifyReady() {
-        if (System.getenv("NOTIFY_SOCKET") == null) {
-            return;
-        }
         try {
             new ProcessBuilder("systemd-notify", "--ready").inheritIO().start();
         } catch (IOException e) {

@@ -62,6 +62,8 @@ class LauncherTest {
         "2048, '', --config connect.properties, 842m, false",
         "2048, '', --set ottla.connect.heap=1g, 469m, true",
         "2048, '', --data with-plugins, 693m, false",
+        "2048, '', --set log.dirs=with-plugins, 693m, false",
+        "2048, '', --set ottla.mirror.config=mm2.properties, 693m, false",
         "2048, 0, --data with-plugins, 1g, false",
         "4096, 4, --data=other, 768m, false",
         "1024, '', --data=with-plugins, 170m, true"
@@ -77,7 +79,7 @@ class LauncherTest {
         Result node = box.run(("start " + arguments).split(" ", -1));
 
         assertThat(node.out()).contains("-Xmx" + heap);
-        assertThat(node.err().contains("Connect's workers need")).isEqualTo(warns);
+        assertThat(node.err().contains("the workers of Connect and flows need")).isEqualTo(warns);
     }
 
     @Test
