@@ -54,8 +54,10 @@ final class Recompressor {
         Compression source = Compression.of(CompressionType.forId(BatchHeader.compressionId(batch, 0)))
                 .build();
         ByteBuffer payload = batch.slice(BatchHeader.BYTES, batch.limit() - BatchHeader.BYTES);
-        try (InputStream plain = source.wrapForInput(payload, BatchHeader.MAGIC, buffers);
-                OutputStream packed = compression(type, config).wrapForOutput(out, BatchHeader.MAGIC)) {
+        try (InputStream plain = source.wrapForInput(payload.duplicate(), BatchHeader.MAGIC, buffers);
+                OutputStream packed = type == CompressionType.ZSTD && config.zstdLevel() >= FittedZstd.FROM_LEVEL
+                        ? FittedZstd.wrap(out, config.zstdLevel(), plainBytes(source, payload))
+                        : compression(type, config).wrapForOutput(out, BatchHeader.MAGIC)) {
             for (int read = plain.read(window); read >= 0; read = plain.read(window)) {
                 packed.write(window, 0, read);
                 if (out.position() - start > config.maxMessageBytes()) {
@@ -66,6 +68,12 @@ final class Recompressor {
             }
         }
         BatchHeader.assignPayload(out.buffer(), start, out.position() - start, type.id);
+    }
+
+    private static long plainBytes(Compression source, ByteBuffer payload) throws IOException {
+        try (InputStream plain = source.wrapForInput(payload, BatchHeader.MAGIC, BufferSupplier.NO_CACHING)) {
+            return plain.transferTo(OutputStream.nullOutputStream());
+        }
     }
 
     private static DecompressedTooLargeException tooLarge(CompressionType type, String limit) {

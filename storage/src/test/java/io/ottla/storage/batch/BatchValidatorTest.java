@@ -19,6 +19,7 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches that are hardly there, those of coordinators, and codecs that do not load. */
@@ -36,6 +37,24 @@ class BatchValidatorTest {
     void aBatchThatEndsEarlyIsCorrupt(int bytes) {
         assertThat(refusal(data(Compression.NONE).limit(bytes), CLIENT, LogConfig.DEFAULT))
                 .contains(Rejection.CORRUPT_MESSAGE);
+    }
+
+    /** The window is the one figure of the compressor's memory that a frame shows. */
+    @ParameterizedTest
+    @CsvSource({"100, 10", "100000, 17", "30000000, 22"})
+    void theHighestLevelOfZstdTakesMemoryByTheSizeOfTheBatch(int bytes, int windowLog) {
+        ByteBuffer batch = MemoryRecords.withRecords(Compression.lz4().build(), new SimpleRecord(NOW, new byte[bytes]))
+                .buffer();
+        LogConfig config =
+                LogConfig.builder().compressionType("zstd").zstdLevel(22).build();
+
+        ByteBuffer stored = ((Validation.Valid) validator.validate(batch, CLIENT, config, 0)).bytes();
+
+        int windowDescriptor = stored.get(BatchHeader.BYTES + 5) & 0xff;
+        assertThat(10 + (windowDescriptor >> 3)).isEqualTo(windowLog);
+        assertThat(MemoryRecords.readableRecords(stored).records())
+                .singleElement()
+                .matches(one -> one.valueSize() == bytes);
     }
 
     @Test
