@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.http.rest.kafka.ClientPair;
 import io.ottla.http.rest.kafka.KafkaClients;
+import io.ottla.http.rest.kafka.ProducerBuffers;
 import io.ottla.schemas.LruCache;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -26,6 +27,8 @@ final class CallerEndpoints implements AutoCloseable {
     private final KafkaClients proxy;
     private final BiFunction<KafkaClients, Rights, List<Endpoint>> table;
     private final LruCache<Rights, List<Endpoint>> tables = new LruCache<>(MAX_TABLES);
+    private final ProducerBuffers buffers =
+            new ProducerBuffers(Runtime.getRuntime().maxMemory() / 8, MAX_ACTIVE_USERS);
     private final ClientPool<ClientPair> pool;
     private final Cancellable expiry;
 
@@ -37,11 +40,14 @@ final class CallerEndpoints implements AutoCloseable {
         this.pool = new ClientPool<>(
                 MAX_ACTIVE_USERS,
                 principal -> new ClientPair(
-                        proxy.settings(), proxy.settings().clients().as(principal)),
+                        proxy.settings(), proxy.settings().clients().as(principal), buffers),
                 idle -> blocking.execute(() -> idle.close(Duration.ofMillis(KafkaClients.DELIVERY_TIMEOUT_MS))));
         this.expiry = system.scheduler()
                 .scheduleWithFixedDelay(
-                        EXPIRY_CHECK, EXPIRY_CHECK, () -> pool.expire(nowMs()), system.executionContext());
+                        EXPIRY_CHECK,
+                        EXPIRY_CHECK,
+                        () -> pool.expire(nowMs(), buffers.isFull()),
+                        system.executionContext());
     }
 
     List<Endpoint> all() {

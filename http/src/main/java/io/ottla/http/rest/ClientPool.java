@@ -37,10 +37,11 @@ final class ClientPool<T> {
         return clients;
     }
 
-    synchronized void expire(long nowMs) {
+    /** Closes idle clients. With {@code early}, a few seconds count as idle. */
+    synchronized void expire(long nowMs, boolean early) {
         boolean closed = true;
         while (closed && !byLastUse.isEmpty()) {
-            closed = closeEldest(nowMs - MAX_IDLE_MS);
+            closed = closeEldest(nowMs - (early ? MIN_IDLE_MS : MAX_IDLE_MS));
         }
     }
 

@@ -25,7 +25,7 @@ class ClientPoolTest {
     void idleClientsExpire() {
         pool.get("a", 0);
         pool.get("b", 1);
-        pool.expire(ClientPool.MAX_IDLE_MS);
+        pool.expire(ClientPool.MAX_IDLE_MS, false);
         assertThat(closed).containsExactly("a");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.Ottla;
 import java.io.InputStream;
@@ -110,6 +111,9 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
         acts.put("all members", this::takesAllMembers);
         acts.put("long subscriptions", this::subscribesToManyTopics);
         acts.put("a pattern", this::subscribesByAPatternThatBacktracks);
+        if (Form.of(false, true)) {
+            acts.put("a wide topic", this::opensStreamsOfAWideTopic);
+        }
         acts.put("quotas", this::exceedsHerQuotas);
         return acts;
     }
@@ -263,6 +267,33 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
         } finally {
             unread.forEach(stream -> Utils.closeQuietly(stream, "a stream"));
         }
+    }
+
+    /** Each stream and member keeps state for every partition. */
+    private void opensStreamsOfAWideTopic() {
+        String topic = "tenant-wide-" + System.nanoTime();
+        JavaClients.createTopic(bootstrap, topic, 1_000, Map.of());
+        assertThat(JavaClients.ends(bootstrap, topic)).hasSize(1_000);
+        String member = member("\"topics\": [\"" + topic + "\"]");
+        List<HttpResponse<InputStream>> open = Stream.generate(
+                        () -> mallory.start("GET", "$C/topics/" + topic + "/records", "", BodyHandlers.ofInputStream())
+                                .join())
+                .limit(1_000)
+                .takeWhile(stream -> stream.statusCode() == 200)
+                .toList();
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            assertThat(open).hasSizeBetween(200, 400);
+            assertThat(mallory.call("GET", member + "/records", "").body()).contains("429", "all the heap");
+            assertThat(alice.call("GET", "$C/topics/" + MANY + "/records?from=beginning&limit=1", "")
+                            .statusCode())
+                    .isEqualTo(200);
+            JavaClients.get(admin.deleteTopics(List.of(topic)).all());
+        } finally {
+            open.forEach(stream -> Utils.closeQuietly(stream.body(), "a stream"));
+        }
+        mallory.call("DELETE", member, "");
+        await().atMost(PATIENCE)
+                .until(() -> stream(TYPED, "live=false").stream().noneMatch(line -> line.has("error_code")));
     }
 
     private void takesAllMembers() {

@@ -5,6 +5,7 @@ import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 public final class ClientPair {
     private final RestSettings settings;
     private final ClusterClients clients;
+    private final ProducerBuffers buffers;
+    private ProducerBuffers.@Nullable Of held;
     private @Nullable Admin admin;
     private @Nullable Producer<byte[], byte[]> producer;
     private boolean closed;
 
     /** Each client is created at its first use. */
-    public ClientPair(RestSettings settings, ClusterClients clients) {
+    public ClientPair(RestSettings settings, ClusterClients clients, ProducerBuffers buffers) {
+        this.buffers = buffers;
         this.settings = settings;
         this.clients = clients;
     }
@@ -34,8 +38,19 @@ public final class ClientPair {
         return known;
     }
 
-    /** The producer; it acknowledges what all replicas in sync have. */
-    synchronized Producer<byte[], byte[]> producer() {
+    /** The producer; it acknowledges what all replicas in sync have. This may block until there is room for a record. */
+    Producer<byte[], byte[]> producer() {
+        Producer<byte[], byte[]> open;
+        ProducerBuffers.Of own;
+        synchronized (this) {
+            open = openProducer();
+            own = Objects.requireNonNull(held);
+        }
+        own.makeRoom();
+        return open;
+    }
+
+    private Producer<byte[], byte[]> openProducer() {
         Producer<byte[], byte[]> known = producer;
         if (known == null) {
             requireOpen();
@@ -50,6 +65,7 @@ public final class ClientPair {
             config.put("batch.size", 64 << 10);
             known = clients.producer("ottla-rest-producer", config);
             producer = known;
+            held = buffers.of(known, KafkaClients.BUFFER_BYTES);
         }
         return known;
     }
@@ -62,6 +78,9 @@ public final class ClientPair {
         }
         if (producer != null) {
             producer.close(timeout);
+        }
+        if (held != null) {
+            held.release();
         }
     }
 

@@ -30,7 +30,7 @@ public final class KafkaClients implements AutoCloseable {
 
     /** The proxy's own clients. */
     public KafkaClients(RestSettings settings, ActorSystem<?> system) {
-        ClientPair pair = new ClientPair(settings, settings.clients());
+        ClientPair pair = new ClientPair(settings, settings.clients(), new ProducerBuffers(BUFFER_BYTES, 1));
         this.settings = settings;
         this.executor = system.executionContext();
         this.own = pair;

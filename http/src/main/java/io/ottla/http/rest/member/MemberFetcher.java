@@ -6,8 +6,10 @@ import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
+import io.ottla.web.endpoint.HttpError;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -44,8 +46,14 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private static final Duration POSITION_POLL = Duration.ofMillis(10);
     private static final int MAX_WAIT_MS = 500;
 
+    /** What the two clients take, and what they add for each partition of the member's topics. */
+    private static final long CLIENTS_BYTES = 384 << 10;
+
+    private static final long PARTITION_BYTES = 1_280;
+
     private final RestSettings settings;
     private final ReadMemory.Account held;
+    private final ReadMemory.Account ofClients;
     private final Revocation revocation;
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
 
@@ -54,6 +62,8 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private @Nullable RecordReader reader;
     private @Nullable MatchingTopics matching;
     private boolean mayHaveBacklog = true;
+    private boolean isWeighed = true;
+    private long clientsBytes = CLIENTS_BYTES;
 
     /** Called when the member loses its position in partitions. */
     interface Revocation {
@@ -64,6 +74,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         this.settings = settings;
         this.descriptor = descriptor;
         this.held = settings.readMemory().account(Caller.principal(descriptor.creator()));
+        this.ofClients = settings.readMemory().ofReader(Caller.principal(descriptor.creator()));
         this.revocation = revocation;
     }
 
@@ -74,6 +85,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     /** Partitions that the member keeps continue with the first record that was not given out. */
     void want(MemberDescriptor next) {
         descriptor = next;
+        clientsBytes = CLIENTS_BYTES;
         if (consumer != null) {
             seek(positionsRead());
             subscribe(consumer());
@@ -174,6 +186,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
         consumer = null;
         buffer.clear();
         held.set(0);
+        ofClients.set(0);
         if (reader != null) {
             reader.close();
             reader = null;
@@ -198,6 +211,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
         mayHaveBacklog = true;
+        isWeighed = false;
         consumer().pause(partitions);
     }
 
@@ -208,6 +222,11 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     private boolean poll(Duration wait, boolean fetch) {
         try {
             pollGroup(Duration.ZERO);
+            if (!fits()) {
+                revocation.revoked(consumer().assignment());
+                close(true);
+                return false;
+            }
             if (fetch) {
                 fetch(wait);
             }
@@ -217,6 +236,31 @@ final class MemberFetcher implements ConsumerRebalanceListener {
             return false;
         } finally {
             account();
+        }
+    }
+
+    /** Counts the clients anew after a change of the assignment (safety rule X1). They keep the metadata of whole topics. */
+    private boolean fits() {
+        if (isWeighed) {
+            return true;
+        }
+        isWeighed = true;
+        Set<TopicPartition> assigned = consumer().assignment();
+        long known = assigned.stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .mapToLong(this::knownPartitions)
+                .sum();
+        clientsBytes = CLIENTS_BYTES + PARTITION_BYTES * Math.max(known, assigned.size());
+        ofClients.set(0);
+        return ofClients.tryHold(clientsBytes);
+    }
+
+    private int knownPartitions(String topic) {
+        try {
+            return consumer().partitionsFor(topic, Duration.ZERO).size();
+        } catch (TimeoutException notYet) {
+            return 0;
         }
     }
 
@@ -274,6 +318,12 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     Consumer<byte[], byte[]> consumer() {
         Consumer<byte[], byte[]> open = consumer;
         if (open == null) {
+            if (!ofClients.tryHold(clientsBytes)) {
+                LimitRefusals.REST_MEMBERS.add();
+                throw HttpError.coded(
+                        MemberErrors.TOO_MANY,
+                        "This node's members and streams take all the heap that they may; delete consumer instances that are unused");
+            }
             open = settings.clients()
                     .as(descriptor.creator())
                     .consumer(descriptor.id().name(), config());

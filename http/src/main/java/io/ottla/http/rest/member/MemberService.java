@@ -97,6 +97,7 @@ public final class MemberService implements AutoCloseable {
             throw HttpError.of(
                     403, "Pages of other sites may not read for a consumer; add the site to ottla.http.cors.origins");
         }
+        call.rights().require(AclOperation.READ, AclResource.group(id.group()));
         if (call.exchange().isHead()) {
             return locate(call, id).thenApply(found -> Json.empty(200));
         }

@@ -9,6 +9,11 @@ public interface EventIds {
     /** The id of this record's event. Called once for each record, in order. */
     String after(ConsumerRecord<?, ?> record);
 
+    /** For how many partitions the stream keeps a position of its own. */
+    default int partitions() {
+        return 0;
+    }
+
     /** The id with which a call resumes, if it has one. */
     static Optional<String> last(Call call) {
         return call.header("Last-Event-ID").filter(id -> !id.isBlank()).or(() -> call.query("last_event_id"));

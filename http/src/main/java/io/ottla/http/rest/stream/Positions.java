@@ -59,4 +59,9 @@ public final class Positions implements EventIds {
                 .append(offset));
         return text.toString();
     }
+
+    @Override
+    public int partitions() {
+        return next.size();
+    }
 }

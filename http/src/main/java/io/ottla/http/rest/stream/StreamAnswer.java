@@ -20,7 +20,9 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
+import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
+import io.ottla.web.AkkaStages;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -30,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -45,6 +48,9 @@ public final class StreamAnswer {
     private static final ByteString EVENT_COMMENT = ByteString.fromString(":\n\n");
     private static final ByteString EMPTY_LINE = ByteString.fromString("\n");
 
+    private static final long STREAM_BYTES = 32 << 10;
+    private static final long TLS_STREAM_BYTES = 128 << 10;
+    private static final long PARTITION_BYTES = 192;
     private static final int MAX_OPEN_ANSWERS = 64;
     private static final int MAX_TEXT_CHARS = 64 * 1024;
 
@@ -115,7 +121,8 @@ public final class StreamAnswer {
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
             boolean explains,
             Function<String, CompletionStage<Optional<String>>> answers) {
-        var limited = limited(call, records);
+        var limited = limited(
+                call, weighed(call, memory, positions.map(EventIds::partitions).orElse(0), records));
         call.reserveStream();
         UnsentChunks unsent = new UnsentChunks(memory.account(Caller.principal(call.caller())));
 
@@ -146,6 +153,25 @@ public final class StreamAnswer {
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
                 .withEntity(HttpEntities.createChunked(asEvents ? EVENTS : LINES, chunks.via(unsent.pieces())));
+    }
+
+    /** Counts the stream in the node's memory while it runs (safety rule X1). */
+    private static <T> Source<T, NotUsed> weighed(
+            Call call, ReadMemory memory, int partitions, Source<T, NotUsed> records) {
+        boolean tls = Set.of("https", "wss").contains(call.request().getUri().getScheme());
+        long bytes = (tls ? TLS_STREAM_BYTES : STREAM_BYTES) + partitions * PARTITION_BYTES;
+        ReadMemory.Account account = memory.ofReader(Caller.principal(call.caller()));
+        if (!account.hasRoom(bytes)) {
+            LimitRefusals.HTTP_STREAMS.add();
+            throw HttpError.of(
+                    503,
+                    "This node's streams and members take all the heap that they may; close some, or use another node");
+        }
+        return records.watchTermination((value, ended) -> {
+            account.set(bytes);
+            AkkaStages.inPlace(ended).whenComplete((done, failure) -> account.close());
+            return value;
+        });
     }
 
     private static CompletionStage<Optional<String>> noAnswer(String unusedText) {

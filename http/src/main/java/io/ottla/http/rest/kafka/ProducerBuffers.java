@@ -1,0 +1,66 @@
+package io.ottla.http.rest.kafka;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.Metric;
+
+/**
+ * The heap that the users' producers hold together (safety rule X1). A producer takes a whole batch for each partition that it writes to,
+ * and keeps it for reuse. Once the limit is reached, one that has its share sends what it holds before it takes more. Thread-safe.
+ */
+public final class ProducerBuffers {
+    private final long limitBytes;
+    private final long shareBytes;
+    private final AtomicLong total = new AtomicLong();
+
+    /** So many producers may each take their share on top of the limit. */
+    public ProducerBuffers(long limitBytes, int producers) {
+        this.limitBytes = limitBytes;
+        this.shareBytes = limitBytes / producers;
+    }
+
+    /** Whether the limit is reached. */
+    public boolean isFull() {
+        return total.get() >= limitBytes;
+    }
+
+    /** Counts the buffers of one producer, whose {@code buffer.memory} is {@code bytes}. */
+    Of of(Producer<?, ?> producer, long bytes) {
+        return new Of(producer, bytes);
+    }
+
+    final class Of {
+        private final Producer<?, ?> producer;
+        private final long bytes;
+        private final Metric available;
+        private long held;
+
+        private Of(Producer<?, ?> producer, long bytes) {
+            this.producer = producer;
+            this.bytes = bytes;
+            this.available = producer.metrics().values().stream()
+                    .filter(metric -> metric.metricName().name().equals("buffer-available-bytes"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /** Comes before each send, and may block like one. */
+        void makeRoom() {
+            if (wouldGrowBeyondShare() && isFull()) {
+                producer.flush();
+            }
+        }
+
+        private synchronized boolean wouldGrowBeyondShare() {
+            long used = bytes - ((Number) available.metricValue()).longValue();
+            total.addAndGet(Math.max(0, used - held));
+            held = Math.max(held, used);
+            return used == held && used >= shareBytes;
+        }
+
+        synchronized void release() {
+            total.addAndGet(-held);
+            held = 0;
+        }
+    }
+}
