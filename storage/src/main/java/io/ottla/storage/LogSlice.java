@@ -76,6 +76,11 @@ public final class LogSlice {
         return length > 0 && !segment.segment().pageCache().covers(position, position + length);
     }
 
+    /** Whether it has records of a segment that takes no more, so that no wait would make it longer. */
+    public boolean isSealed() {
+        return length > 0 && (view == null || segment != view.segment(view.segmentCount() - 1));
+    }
+
     /** Whether it has records, and its local log has more behind them. */
     public boolean endsBeforeLog() {
         return length > 0

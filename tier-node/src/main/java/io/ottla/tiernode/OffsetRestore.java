@@ -53,8 +53,10 @@ record OffsetRestore(
             }
         }
         try {
-            if (!wanted.isEmpty()) {
+            if (topic.isEmpty() || !wanted.isEmpty()) {
                 restoreSettings(group);
+            }
+            if (!wanted.isEmpty()) {
                 restore(group, wanted);
             }
         } catch (KafkaException failure) {

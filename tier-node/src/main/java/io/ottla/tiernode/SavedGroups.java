@@ -11,10 +11,13 @@ import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.saved.StateWriter;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
@@ -34,6 +37,7 @@ record SavedGroups(Admin admin, MetadataImage image) {
     void save(StateWriter writer) throws IOException {
         requireCoordinators(image);
         List<GroupListing> groups = List.copyOf(result(admin.listGroups().all()));
+        Set<String> withOffsets = new HashSet<>();
         for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
             List<Supplier<StatePart.Group>> asked =
                     groups.subList(from, Math.min(groups.size(), from + GROUPS_AT_ONCE)).stream()
@@ -43,15 +47,22 @@ record SavedGroups(Admin admin, MetadataImage image) {
                 StatePart.Group group = answer.get();
                 if (!group.offsets().isEmpty()) {
                     writer.add(group);
+                    withOffsets.add(group.name());
                 }
+            }
+        }
+        for (ConfigResource resource : image.configs().keySet()) {
+            if (resource.type() == ConfigResource.Type.GROUP && !withOffsets.contains(resource.name())) {
+                writer.add(new StatePart.Group(resource.name(), false, List.of(), image.config(resource)));
             }
         }
     }
 
     /** A list of groups succeeds without those whose coordinator is missing. */
     static void requireCoordinators(MetadataImage image) throws IOException {
-        for (TopicImage topic :
-                image.topics().topic(Topic.GROUP_METADATA_TOPIC_NAME).stream().toList()) {
+        for (TopicImage topic : Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.SHARE_GROUP_STATE_TOPIC_NAME)
+                .flatMap(name -> image.topics().topic(name).stream())
+                .toList()) {
             for (PartitionImage partition : topic.partitions()) {
                 if (!partition.hasLeader()) {
                     throw new IOException(topic.name() + "-" + partition.partition()

@@ -134,7 +134,9 @@ final class RecordPicker {
 
     private Result deliver(ShareFetch fetch, FetchBudget budget, Pick pick) {
         Selection selection = pick.selection;
-        boolean enough = selection.isFull() || pick.slice.length() >= Math.min(budget.minBytes(), budget.maxBytes());
+        boolean enough = selection.isFull()
+                || pick.slice.isSealed()
+                || pick.slice.length() >= Math.min(budget.minBytes(), budget.maxBytes());
         if (selection.size() == 0 || !enough) {
             return partition.skip(selection, Uptime.ms()) ? Result.AGAIN : Result.DONE;
         }

@@ -142,18 +142,14 @@ public record TieredTopic(OttlaCluster cluster, Admin admin, String name) {
 
     /** A consumer at this offset, which fails and does not skip. */
     public Consumer<String, String> consumerAt(long offset, IsolationLevel isolation) {
-        Consumer<String, String> consumer = new KafkaConsumer<>(
-                Map.of(
-                        "bootstrap.servers",
-                        cluster.bootstrapServers(),
-                        "auto.offset.reset",
-                        "none",
-                        "fetch.max.wait.ms",
-                        100,
-                        "isolation.level",
-                        isolation.toString()),
-                new StringDeserializer(),
-                new StringDeserializer());
+        return consumerAt(offset, Map.of("fetch.max.wait.ms", 100, "isolation.level", isolation.toString()));
+    }
+
+    public Consumer<String, String> consumerAt(long offset, Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.putAll(Map.of("bootstrap.servers", cluster.bootstrapServers(), "auto.offset.reset", "none"));
+        Consumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         consumer.assign(List.of(partition()));
         consumer.seek(partition(), offset);
         return consumer;

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -82,6 +83,19 @@ class TieredTopicsTest {
 
     private static TieredTopic topic(String name, String... settings) throws Exception {
         return TieredTopic.create(cluster, admin, name, List.of(1), settings);
+    }
+
+    @Test
+    void aConsumerThatWantsMoreThanAnEntryHoldsDoesNotWaitForIt() throws Exception {
+        TieredTopic topic =
+                topic("small").write(0, 10).flushToStore().write(10, 12_000).awaitTrimmedTo(10);
+        Map<String, Object> greedy =
+                Map.of("fetch.min.bytes", 500_000, "fetch.max.wait.ms", 600_000, "request.timeout.ms", 700_000);
+
+        try (Consumer<String, String> consumer = topic.consumerAt(0, greedy)) {
+            assertThat(topic.readTo(consumer, 10)).startsWith(0, 1, 2);
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
     }
 
     @Test

@@ -26,12 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores of a lost cluster, also from an unfinished copy of its store: no intact object is deleted, and no offset or id is given twice. */
 @Tag("system")
@@ -197,13 +201,16 @@ class TierRestoreTest {
         }
     }
 
-    @Test
-    void aQueueComesBackWithItsSettingsFromAStateThatHadAllGroups() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"__consumer_offsets, 1, 3", "__share_group_state, 3, 1"})
+    void aQueueComesBackWithItsSettingsFromAStateThatHadAllGroups(String away, String ofOffsets, String ofStates)
+            throws Exception {
         ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
         String restore;
         try (OttlaCluster cluster = nodes().brokers(3)
-                        .set("offsets.topic.replication.factor", "1")
-                        .set("share.coordinator.state.topic.replication.factor", "3")
+                        .set("offsets.topic.replication.factor", ofOffsets)
+                        .set("share.coordinator.state.topic.replication.factor", ofStates)
+                        .set("share.coordinator.state.topic.num.partitions", "1")
                         .start();
                 Admin admin = admin(cluster)) {
             restore = "restore --execute --from "
@@ -211,8 +218,9 @@ class TierRestoreTest {
             TieredTopic jobs =
                     TieredTopic.create(cluster, admin, "jobs", List.of(1, 2, 3)).write(0, 10);
             ConfigEntry committed = new ConfigEntry("share.isolation.level", "read_committed");
+            List<AlterConfigOp> set = List.of(new AlterConfigOp(committed, AlterConfigOp.OpType.SET));
             admin.incrementalAlterConfigs(
-                            Map.of(group, List.of(new AlterConfigOp(committed, AlterConfigOp.OpType.SET))))
+                            Map.of(group, set, new ConfigResource(ConfigResource.Type.GROUP, "unborn"), set))
                     .all()
                     .get();
             admin.alterShareGroupOffsets(group.name(), Map.of(jobs.partition(), 7L))
@@ -220,7 +228,7 @@ class TierRestoreTest {
                     .get();
             Operator operator = new Operator(cluster);
             operator.tier(1, 0, "flush");
-            int coordinator = new TieredTopic(cluster, admin, "__consumer_offsets")
+            int coordinator = new TieredTopic(cluster, admin, away)
                     .description()
                     .partitions()
                     .get(0)
@@ -231,12 +239,19 @@ class TierRestoreTest {
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(operator.tier(coordinator % 3 + 1, 1, "flush"))
-                            .contains("__consumer_offsets-0 has no leader"));
+                            .contains(away + "-0 has no leader"));
+            ListShareGroupOffsetsOptions patient = new ListShareGroupOffsetsOptions().timeoutMs(12_000);
+            assertThat(admin.listShareGroupOffsets(Map.of(group.name(), new ListShareGroupOffsetsSpec()), patient)
+                            .all())
+                    .failsWithin(PATIENCE);
         }
         try (OttlaCluster cluster = nodes().start();
                 Admin admin = admin(cluster)) {
             assertThat(new Operator(cluster).tier(1, 0, restore))
-                    .contains("workers: its settings {share.isolation.level=read_committed}", "workers: 1 offset");
+                    .contains(
+                            "workers: its settings {share.isolation.level=read_committed}",
+                            "workers: 1 offset",
+                            "unborn: its settings");
             assertThat(admin.describeConfigs(List.of(group))
                             .all()
                             .get()

@@ -35,6 +35,11 @@ public record PartitionRead(
         return data.records() == null ? 0 : data.records().sizeInBytes();
     }
 
+    /** Whether it has records that no wait would make more, although the partition goes on behind them. */
+    public boolean isSealed() {
+        return data.records() instanceof SliceRecords records && records.isSealed();
+    }
+
     /** Whether the client must hear of this now, records or not. */
     public boolean isUrgent() {
         return data.errorCode() != Errors.NONE.code()

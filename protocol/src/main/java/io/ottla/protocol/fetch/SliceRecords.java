@@ -15,17 +15,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SliceRecords implements BaseRecords {
     private final int length;
+    private final boolean sealed;
     private final AtomicReference<@Nullable LogSlice> slice;
 
     /** Records that own the slice. */
     public SliceRecords(LogSlice slice) {
         this.length = slice.length();
+        this.sealed = slice.isSealed();
         this.slice = new AtomicReference<>(slice);
     }
 
     @Override
     public int sizeInBytes() {
         return length;
+    }
+
+    /** See {@link LogSlice#isSealed}. */
+    boolean isSealed() {
+        return sealed;
     }
 
     /** Hands the slice to the caller, who must release it; null when it is gone already. */

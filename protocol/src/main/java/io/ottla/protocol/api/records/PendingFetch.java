@@ -171,7 +171,7 @@ final class PendingFetch {
         long bytes = 0;
         boolean loading = false;
         for (PartitionRead read : reads) {
-            if (read.isUrgent()) {
+            if (read.isUrgent() || read.isSealed()) {
                 return true;
             }
             bytes += read.bytes();

@@ -115,6 +115,7 @@ final class ShareOffsetsOfGroup {
         broker.shares()
                 .states()
                 .callAll(requests)
+                .thenApply(ShareOffsetsOfGroup::requireAll)
                 .thenCompose(states -> highWatermarks().thenAccept(ends -> {
                     for (int i = 0; i < states.size(); i++) {
                         fill(
@@ -132,6 +133,14 @@ final class ShareOffsetsOfGroup {
                         refuse(new GroupError(Errors.COORDINATOR_NOT_AVAILABLE, Optional.empty()));
                     }
                 });
+    }
+
+    /** Kafka's admin client drops a partition that has an error, so its caller would take the rest for the whole group. */
+    private static List<StateAnswer> requireAll(List<StateAnswer> states) {
+        if (states.stream().anyMatch(StateAnswer::isTransient)) {
+            throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
+        }
+        return states;
     }
 
     /** From level 4 the leader counts, because it knows what retention has removed. */
@@ -152,9 +161,7 @@ final class ShareOffsetsOfGroup {
     /** A partition whose leader does not answer has a start offset, and no lag. */
     private static void fill(DescribeShareGroupOffsetsResponsePartition answer, StateAnswer found, @Nullable Long end) {
         long start = found.state().startOffset();
-        if (found.isTransient()) {
-            answer.setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code());
-        } else if (start >= 0) {
+        if (start >= 0) {
             answer.setStartOffset(start).setLeaderEpoch(found.state().leaderEpoch());
             answer.setLag(end == null ? -1 : Math.max(0, end - start - found.completeCount()));
         }
