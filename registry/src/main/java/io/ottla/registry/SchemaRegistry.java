@@ -66,7 +66,7 @@ public final class SchemaRegistry implements AutoCloseable {
      * A registry whose log may be a mirror.
      *
      * @param writeRefusal why a topic is read-only now, if it is
-     * @param generation changes when a link may have replaced records of a topic
+     * @param generation changes when a topic is created anew, or a link may have replaced its records
      */
     public SchemaRegistry(
             RegistrySettings settings,

@@ -18,6 +18,11 @@ public interface ParsedSchema {
         return canonicalText();
     }
 
+    /** The same for a lookup that normalizes. Another registry may have normalized the stored text in another way. */
+    default String normalizedIdentity() {
+        return identity();
+    }
+
     /** The field names of the top-level record, object or messages. */
     List<String> topLevelFields();
 

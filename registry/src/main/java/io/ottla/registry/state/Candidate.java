@@ -9,4 +9,4 @@ import io.ottla.schemas.ParsedSchema;
  *     completed from the configuration
  * @param parsed the same
  */
-record Candidate(SchemaContent content, ParsedSchema parsed) {}
+record Candidate(SchemaContent content, ParsedSchema parsed, boolean normalized) {}

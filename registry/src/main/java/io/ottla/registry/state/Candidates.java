@@ -31,9 +31,9 @@ final class Candidates {
         ParsedSchema parsed = reader.read(image, subject.context(), content, false);
         if (normalize || image.config(subject).flag("normalize")) {
             SchemaContent normalized = content.withText(parsed.normalizedText());
-            return new Candidate(normalized, reader.read(image, subject.context(), normalized, false));
+            return new Candidate(normalized, reader.read(image, subject.context(), normalized, false), true);
         }
-        return new Candidate(content.withText(parsed.canonicalText()), parsed);
+        return new Candidate(content.withText(parsed.canonicalText()), parsed, false);
     }
 
     /** Parses a schema leniently. Missing text, metadata and rules come from the latest version and the configuration. */

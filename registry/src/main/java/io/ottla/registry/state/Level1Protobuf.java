@@ -40,6 +40,6 @@ final class Level1Protobuf {
         if (!parsed.normalizedText().equals(file.normalizedText())) {
             throw Refused.invalidSchema("a type name needs its leading dot; raise the feature ottla.version to 2");
         }
-        return new Candidate(relative, parsed);
+        return new Candidate(relative, parsed, candidate.normalized());
     }
 }

@@ -51,7 +51,11 @@ final class SchemaMatcher {
     }
 
     private boolean sameSchema(RegistryImage image, Candidate candidate, SchemaVersion schema) {
-        return sameForm(image, candidate, schema, ParsedSchema::identity);
+        return sameForm(
+                image,
+                candidate,
+                schema,
+                candidate.normalized() ? ParsedSchema::normalizedIdentity : ParsedSchema::identity);
     }
 
     /** Level 1 stored .proto files with maps inlined and type names shortened. */

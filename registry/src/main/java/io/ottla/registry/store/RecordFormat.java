@@ -9,6 +9,7 @@ import io.ottla.registry.state.SubjectName;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.JsonText;
 import io.ottla.schemas.SchemaType;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,18 @@ final class RecordFormat {
             return encoded(key("MODE", scope(removed.scope())), null);
         }
         return encodeOther(entry);
+    }
+
+    /**
+     * The records that write an entry. Confluent's keys of the global settings lack the subject that is null in ours. Compaction compares
+     * bytes, so a removal needs a tombstone for each form.
+     */
+    static List<Encoded> recordsOf(LogEntry entry) {
+        Encoded own = encode(entry);
+        String theirs = own.key().replace(",\"subject\":null,", ",");
+        return own.value() == null && !theirs.equals(own.key())
+                ? List.of(new Encoded(theirs, null), own)
+                : List.of(own);
     }
 
     private static Encoded encodeOther(LogEntry entry) {

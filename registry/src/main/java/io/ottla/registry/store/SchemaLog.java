@@ -263,7 +263,7 @@ public final class SchemaLog implements AutoCloseable {
     private RegistryImage readToEnd() {
         long current = generation.getAsLong();
         if (current != readGeneration) {
-            // A link may have truncated the log and refilled it to the same end.
+            // The log may have been emptied, and refilled to the same end or beyond.
             closeReader();
             seen = RegistryImage.EMPTY;
             readGeneration = current;

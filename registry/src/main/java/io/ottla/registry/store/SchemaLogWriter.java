@@ -77,8 +77,10 @@ final class SchemaLogWriter implements AutoCloseable {
         open.beginTransaction();
         List<Future<RecordMetadata>> sent = new ArrayList<>();
         for (LogEntry entry : entries) {
-            RecordFormat.Encoded record = RecordFormat.encode(entry);
-            sent.add(open.send(new ProducerRecord<>(settings.topic(), 0, bytes(record.key()), bytes(record.value()))));
+            for (RecordFormat.Encoded record : RecordFormat.recordsOf(entry)) {
+                sent.add(open.send(
+                        new ProducerRecord<>(settings.topic(), 0, bytes(record.key()), bytes(record.value()))));
+            }
         }
         open.flush();
         long last = offset(sent.get(sent.size() - 1));

@@ -8,7 +8,10 @@ import static io.ottla.registry.state.Model.withProperties;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.schemas.Reference;
+import io.ottla.schemas.SchemaType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Finding schemas that are registered already, here or by another registry. */
 class ExistingSchemasTest {
@@ -28,6 +31,37 @@ class ExistingSchemasTest {
         assertThat(model.find("s", inlined)).isEqualTo(outer);
         assertThat(model.register("s", inlined)).isEqualTo(outer);
         assertRejected(40403, () -> model.find("s", referring(OUTER.replace("\"R\"", record("b")))));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "false | message M { int32 c = 3; oneof o { int32 a = 1; } } | message M { oneof o { int32 a = 1; } int32 c = 3; }",
+                "false | message M {} service S { rpc A (M) returns (M); } | message M {} service S { rpc A (M) returns (M) {} }",
+                "true | message M { int32 c = 3; oneof o { int32 a = 1; } } | message M { oneof o { int32 a = 1; } int32 c = 3; }",
+                "true | package p; option (p.owner) = 'a'; | package p; option (owner) = 'a';",
+                "true | enum E { A = 0; B = 1; C = 2; } | enum E { A = 0; C = 2; B = 1; }",
+                "true | message M { reserved 2, 9; reserved 'a', 'b'; } | message M { reserved 9, 2; reserved 'b', 'a'; }",
+                "true | import 'google/protobuf/any.proto'; import 'google/protobuf/empty.proto'; message M {}"
+                        + " | import 'google/protobuf/empty.proto'; import 'google/protobuf/any.proto'; message M {}"
+            },
+            quoteCharacter = '`')
+    void aProducerFindsItsFileInTheOrderThatAnotherRegistryGaveIt(boolean normalize, String stored, String sent) {
+        model.store("s", 7, proto(stored));
+
+        assertThat(model.find("s", proto(sent), normalize).id()).isEqualTo(7);
+    }
+
+    @Test
+    void theOrderOfMessagesCountsAlsoWhenALookupNormalizes() {
+        model.store("s", 7, proto("message A {} message B {}"));
+
+        assertRejected(40403, () -> model.find("s", proto("message B {} message A {}"), true));
+    }
+
+    private static SchemaContent proto(String declarations) {
+        return SchemaContent.of(SchemaType.PROTOBUF, "syntax = 'proto3'; " + declarations);
     }
 
     @Test

@@ -94,7 +94,11 @@ final class Model {
     }
 
     SchemaVersion find(String subject, SchemaContent content) {
-        return lookups.find(image, SubjectName.of(subject), content, false, false);
+        return find(subject, content, false);
+    }
+
+    SchemaVersion find(String subject, SchemaContent content, boolean normalize) {
+        return lookups.find(image, SubjectName.of(subject), content, normalize, false);
     }
 
     /** Puts version 1 of a subject into the log unchecked, as another registry may have done. */

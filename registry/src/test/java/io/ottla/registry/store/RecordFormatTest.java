@@ -57,6 +57,16 @@ class RecordFormatTest {
         assertThat(RecordFormat.decode(record.key(), record.value(), 12)).contains(entry);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"MODE", "CONFIG"})
+    void theRemovalOfAGlobalSettingAlsoCoversConfluentsKey(String type) {
+        String theirs = "{\"keytype\":\"" + type + "\",\"magic\":0}";
+        LogEntry removal = RecordFormat.decode(theirs, null, 3).orElseThrow();
+
+        assertThat(RecordFormat.recordsOf(removal))
+                .containsExactly(new RecordFormat.Encoded(theirs, null), RecordFormat.encode(removal));
+    }
+
     @Test
     void readsWhatOtherRegistriesWrite() {
         assertThat(RecordFormat.decode(

@@ -75,7 +75,7 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
                 .image()
                 .topics()
                 .topic(topic)
-                .map(Links::generation)
+                .map(found -> found.id().getLeastSignificantBits() + Links.generation(found))
                 .orElse(0L);
     }
 

@@ -46,10 +46,24 @@ public final class ProtobufSchema implements ParsedSchema {
     /** Types named in full, fields in the order of their numbers; messages keep theirs, because records count them. */
     @Override
     public String normalizedText() {
+        return ProtoPrinter.print(normalized());
+    }
+
+    @Override
+    public String identity() {
+        return Reordered.withOneofsLast(file.toProto());
+    }
+
+    @Override
+    public String normalizedIdentity() {
+        return Reordered.sorted(normalized());
+    }
+
+    private FileDescriptorProto normalized() {
         FileDescriptorProto.Builder result = ProtoLinker.fullyNamed(file).toBuilder();
         result.getMessageTypeBuilderList().forEach(ProtobufSchema::sortFields);
         result.getMessageTypeBuilderList().forEach(ProtobufSchema::moveMapEntriesLast);
-        return ProtoPrinter.print(result.build());
+        return result.build();
     }
 
     @Override
