@@ -92,6 +92,7 @@ async function editConnector(tab) {
 
 module.exports = async function operateServices(tab, name) {
   const changes = [];
+  let lastBody;
   for (const [pattern, json] of responses(name)) {
     await tab.page.route(
       (url) => pattern.test(url.pathname),
@@ -99,6 +100,7 @@ module.exports = async function operateServices(tab, name) {
         const request = route.request();
         if (request.method() !== 'GET')
           changes.push(`${request.method()} ${request.url().split(encodeURIComponent(name))[1]}`);
+        if (request.method() === 'POST') lastBody = request.postDataJSON();
         return route.fulfill({ json });
       },
     );
@@ -120,6 +122,11 @@ module.exports = async function operateServices(tab, name) {
       await tab.ask('Reverse');
       await tab.submit('Dry run', { text: 'would pause' });
       await tab.submit('Reverse');
+      await tab.ask('Fail over');
+      await tab.submit('Dry run', { text: 'would pause' });
+      await tab.page.getByRole('dialog').getByRole('button', { name: 'Fail over' }).click();
+      await tab.page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+      assert.deepEqual(lastBody, { mirror_topic_name_pattern: '.*' });
     }
     await tab.ask(command);
     if (section === 'mirrors') await tab.submit('Dry run', { text: 'would pause' });
@@ -130,6 +137,8 @@ module.exports = async function operateServices(tab, name) {
     'PUT /pause',
     'POST /mirrors:truncate-and-restore?validate_only=true',
     'POST /mirrors:truncate-and-restore',
+    'POST /mirrors:failover?validate_only=true',
+    'POST /mirrors:failover',
     'POST /mirrors:pause?validate_only=true',
     'POST /mirrors:pause',
     'DELETE ',

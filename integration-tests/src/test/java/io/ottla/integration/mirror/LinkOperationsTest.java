@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a link copies and tells while topics are paused, moved one by one, or changed at the source. */
 @Tag("system")
@@ -348,6 +350,19 @@ class LinkOperationsTest {
 
         json(WEST.send("POST", LINKS + "/all/mirrors:resume", all));
         WEST.awaitRecords("all-late", "0:stale");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"promote", "failover"})
+    void aCommandOnAllTopicsNamesOneThatHasNoMirrorYet(String command) {
+        String link = "unseen-" + command;
+        mirror(link, Map.of("sync.interval.ms", "600000"));
+        EAST.create(link + "-late", "a");
+
+        JsonNode results = json(WEST.send(
+                "POST", LINKS + "/" + link + "/mirrors:" + command, Map.of("mirror_topic_name_pattern", ".*")));
+
+        assertThat(results.findValuesAsText("mirror_topic_name")).containsExactly(link, link + "-late");
     }
 
     @Test

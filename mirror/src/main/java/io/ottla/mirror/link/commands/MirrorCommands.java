@@ -4,6 +4,7 @@ import io.ottla.mirror.link.LinkPart;
 import io.ottla.mirror.link.Promotion;
 import io.ottla.mirror.link.SourceCluster;
 import io.ottla.mirror.link.Swap;
+import io.ottla.mirror.link.TopicSync;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
@@ -13,17 +14,27 @@ import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.mirror.link.groups.OffsetWarnings;
 import io.ottla.parts.MirrorState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.KafkaException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One command of an operator on topics of a link. Each topic is answered by itself. Blocks. */
 final class MirrorCommands {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorCommands.class);
+
+    /** A failover does not depend on the source. Its topics become writable meanwhile. */
+    private static final Duration SOURCE_PATIENCE = Duration.ofSeconds(2);
+
     private static final Set<MirrorState> PROMOTABLE =
             Set.of(MirrorState.MIRRORING, MirrorState.ALIGNING, MirrorState.PROMOTING, MirrorState.CLOSING);
 
@@ -122,6 +133,7 @@ final class MirrorCommands {
                 refuse(name, "the topic is " + status.state() + ": promote it when it is mirroring, or use failover");
             }
         }
+        refuseUnmirrored(LinkPart.timeout(links.node()));
         endSearch();
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
         // A promote of a topic that is being swapped only changes what it waits for.
@@ -161,6 +173,7 @@ final class MirrorCommands {
                 Notes.SOURCE_FROZEN,
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
+        refuseUnmirrored(SOURCE_PATIENCE);
         endSearch();
         if (links.dryRun()) {
             links.status(link, mirrors.keySet())
@@ -179,6 +192,25 @@ final class MirrorCommands {
                     .forEach((name, topic) -> results.put(name, report.writable(topic)));
         }
         return List.copyOf(results.values());
+    }
+
+    /** All topics include those that the link selects and has not begun to copy. A source that does not answer names none. */
+    private void refuseUnmirrored(Duration timeout) {
+        if (!all || !link.findsTopics() || Notes.PROBLEM.read(link).containsKey(MirrorStatus.SOURCE)) {
+            return;
+        }
+        try (SourceCluster cluster = links.connect(link, timeout)) {
+            Set<String> behind =
+                    new TreeSet<>(new TopicSync(link, cluster.checked(link.sourceId()), target).selected());
+            behind.removeAll(target.topicNames());
+            behind.removeAll(Notes.FAILED_OVER.read(link).keySet());
+            behind.forEach(
+                    name -> refuse(
+                            name,
+                            "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
+        } catch (KafkaException unanswered) {
+            LOG.debug("link {}: the source does not list its topics", link.name(), unanswered);
+        }
     }
 
     /** After all topics have left, a new one at the old source must not become a read-only mirror here. */

@@ -2,7 +2,7 @@ import { clusterApi, path, request } from '../../core/api.js';
 import { parseSettings } from '../../core/format.js';
 import { navigate, withQuery } from '../../core/router.js';
 import { button } from '../../widgets/blocks.js';
-import { confirmChange } from '../../widgets/dialog.js';
+import { confirmChange, showResult } from '../../widgets/dialog.js';
 import { column, proseColumn, table } from '../../widgets/table.js';
 
 const COMMANDS = [
@@ -30,7 +30,11 @@ const COMMANDS = [
 ];
 const LOSS = { '': 'Leave them stopped', true: 'Accept the loss: truncate, skip or copy again' };
 const FORCE = { '': 'Keep the link', true: 'Fail them over: records that were not copied will be missing' };
-const RESULTS = [column('Topic', (row) => row.mirror_topic_name), proseColumn('Result', (row) => row.message)];
+const ALL = '.*';
+const RESULTS = [
+  column('Topic', (row) => row.mirror_topic_name),
+  proseColumn('Result', (row) => [row.message, row.warning].filter(Boolean).join('. ')),
+];
 
 export const linkApi = (name, rest = '') => clusterApi(path`links/${name}` + rest);
 
@@ -42,7 +46,7 @@ function changeMirrors(name, { verb, action, effect, danger }) {
     effect,
     verb,
     danger,
-    initial: { pattern: '.*' },
+    initial: { pattern: ALL },
     fields: (field) => [
       field('pattern', 'Topics', { required: true, hint: 'A name or a regular expression.' }),
       action === 'resume' && field('loss', 'Partitions that differ from the source', { options: LOSS }),
@@ -52,16 +56,27 @@ function changeMirrors(name, { verb, action, effect, danger }) {
       const topics = results.filter((row) => !row.error_code).map((row) => row.mirror_topic_name);
       const truncating = results.filter((row) => row.messages_truncated > 0).map((row) => row.mirror_topic_name);
       const lost = truncating.length > 0 || loss ? name : undefined;
-      return { topics, truncating, lost, blocked: topics.length === 0, view: table('Dry run', RESULTS, results) };
+      // After a drill, resuming all topics copies those that were deleted here.
+      const blocked = topics.length === 0 && !(action === 'resume' && pattern === ALL && results.length === 0);
+      return { topics, truncating, lost, blocked, view: table('Dry run', RESULTS, results) };
     },
-    async run({ loss }, { topics, truncating }) {
-      const refused = [];
-      // Only a truncation that the dry run showed is confirmed.
-      for (const confirm of [undefined, true]) {
-        const names = topics.filter((topic) => truncating.includes(topic) === Boolean(confirm));
-        if (names.length === 0) continue;
-        const results = await send({ mirror_topic_names: names }, { accept_loss: loss, confirm });
-        refused.push(...results.filter((row) => row.error_code));
+    async run({ pattern, loss }, { topics, truncating }) {
+      const results = [];
+      if (pattern === ALL && !loss && action !== 'truncate-and-restore') {
+        // Only the pattern also tells the link to stop looking for new topics, or to begin again.
+        results.push(...(await send({ mirror_topic_name_pattern: ALL }, {})));
+      } else {
+        // Only a truncation that the dry run showed is confirmed.
+        for (const confirm of [undefined, true]) {
+          const names = topics.filter((topic) => truncating.includes(topic) === Boolean(confirm));
+          if (names.length === 0) continue;
+          results.push(...(await send({ mirror_topic_names: names }, { accept_loss: loss, confirm })));
+        }
+      }
+      const refused = results.filter((row) => row.error_code);
+      if (action === 'promote' || action === 'failover') {
+        showResult(`${verb}: ${name}`, table('Results', RESULTS, results));
+        return refused.length > 0 ? `${verb} was refused for some topics.` : `${verb} was accepted.`;
       }
       if (refused.length > 0)
         throw new Error(refused.map((row) => `${row.mirror_topic_name}: ${row.message}`).join('; '));
