@@ -28,6 +28,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ record GroupReport(
         GroupPositions positions = GroupPositions.read(admin, group.id(), group.isShared());
         Set<TopicPartition> all =
                 new TreeSet<>(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
-        all.addAll(group.type() == GroupType.STREAMS ? existing(admin, owners.keySet()) : owners.keySet());
+        all.addAll(existing(admin, owners.keySet()));
         all.addAll(positions.offsets().keySet());
         Map<TopicPartition, Long> starts = Topics.offsets(admin, all, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = Topics.offsets(admin, all, OffsetSpec.latest());
@@ -146,7 +147,7 @@ record GroupReport(
                 + dropped.retention() + " by retention";
     }
 
-    /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. */
+    /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. ACLs may hide a topic. */
     private static List<TopicPartition> existing(Admin admin, Set<TopicPartition> partitions) {
         Map<String, Integer> sizes = new HashMap<>();
         admin.describeTopics(partitions.stream()
@@ -157,7 +158,7 @@ record GroupReport(
                 .forEach((topic, asked) -> {
                     try {
                         sizes.put(topic, Await.result(asked).partitions().size());
-                    } catch (UnknownTopicOrPartitionException deleted) {
+                    } catch (UnknownTopicOrPartitionException | TopicAuthorizationException deletedOrHidden) {
                         sizes.put(topic, 0);
                     }
                 });

@@ -9,9 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,13 +60,22 @@ final class TopicListCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             Set<String> names = Await.result(
                     admin.listTopics(new ListTopicsOptions().listInternal(all)).names());
-            List<Row> rows = Await.result(admin.describeTopics(names).allTopicNames()).values().stream()
+            List<Row> rows = admin.describeTopics(names).topicNameValues().values().stream()
+                    .flatMap(TopicListCommand::unlessDeleted)
                     .map(Row::of)
                     .sorted(Comparator.comparing(Row::name))
                     .toList();
             output.print(console.out(), rows, out -> table(rows).print(out));
         }
         return 0;
+    }
+
+    private static Stream<TopicDescription> unlessDeleted(KafkaFuture<TopicDescription> asked) {
+        try {
+            return Stream.of(Await.result(asked));
+        } catch (UnknownTopicOrPartitionException deleted) {
+            return Stream.empty();
+        }
     }
 
     private static Table table(List<Row> rows) {
