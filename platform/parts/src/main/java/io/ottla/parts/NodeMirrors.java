@@ -34,8 +34,9 @@ public interface NodeMirrors {
     Optional<String> writeRefusal(String topic);
 
     /**
-     * A number that changes when the topic is created anew, and whenever a link may have replaced records in its first partition.
-     * State that was built from the topic must then be rebuilt.
+     * A number that changes whenever a link may have replaced records in the topic's first partition. State that was
+     * built from the topic must then be rebuilt. It is 0 for a topic that was never a mirror, positive for a mirror, and negative
+     * after its failover.
      */
     long generation(String topic);
 

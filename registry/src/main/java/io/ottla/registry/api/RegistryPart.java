@@ -11,6 +11,7 @@ import io.ottla.registry.store.RegistrySettings;
 import io.ottla.web.health.Health;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.health.TriedHealth;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -48,7 +49,10 @@ public final class RegistryPart implements Part {
                                 node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
                         () -> node.clusterLevel() > 1,
                         topic -> node.mirrors().writeRefusal(topic),
-                        topic -> node.mirrors().generation(topic)));
+                        topic -> node.mirrors().generation(topic)
+                                + node.topicId(topic)
+                                        .map(Uuid::getLeastSignificantBits)
+                                        .orElse(0L)));
     }
 
     @Override

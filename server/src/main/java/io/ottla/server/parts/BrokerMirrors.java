@@ -75,7 +75,7 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
                 .image()
                 .topics()
                 .topic(topic)
-                .map(found -> found.id().getLeastSignificantBits() + Links.generation(found))
+                .map(Links::generation)
                 .orElse(0L);
     }
 
