@@ -164,6 +164,29 @@ class LinkTest {
     }
 
     @Test
+    void aQueueWhoseMemberHereFinishesNothingIsAProblemBeforeAnyPromote() {
+        mirror("held");
+        TopicPartition held = new TopicPartition("held", 0);
+        result(EAST.admin.alterShareGroupOffsets("held", Map.of(held, 0L)).all());
+        awaitStartOffset(WEST, held, 0);
+        Map<String, Object> worker = Map.of(
+                "bootstrap.servers",
+                WEST.cluster.bootstrapServers(),
+                "group.id",
+                "held",
+                "share.acknowledgement.mode",
+                "explicit");
+        try (var consumer = new KafkaShareConsumer<>(worker, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("held"));
+            soon(() -> assertThat(consumer.poll(Duration.ofMillis(100))).isNotEmpty());
+
+            result(EAST.admin.alterShareGroupOffsets("held", Map.of(held, 1L)).all());
+
+            soon(() -> assertThat(WEST.get(LINKS + "/held").toString()).contains("are not copied", "a lease"));
+        }
+    }
+
+    @Test
     void aShareGroupsStartOffsetFollowsUntilTheFailoverAndIsCutOnTheWayBack() {
         TopicPartition jobs = new TopicPartition("jobs", 0);
         mirror("jobs");

@@ -11,6 +11,7 @@ import akka.http.javadsl.model.MediaType;
 import akka.http.javadsl.model.MediaTypes;
 import akka.http.javadsl.model.headers.CacheControl;
 import akka.http.javadsl.model.headers.CacheDirectives;
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.http.javadsl.model.ws.Message;
 import akka.http.javadsl.model.ws.TextMessage;
 import akka.http.javadsl.model.ws.WebSocketUpgrade;
@@ -56,9 +57,20 @@ public final class StreamAnswer {
 
     private StreamAnswer() {}
 
-    /** Whether a call wants an endless answer rather than a document. */
+    /**
+     * Whether a call wants an endless answer rather than a document.
+     *
+     * @throws HttpError with 400 for a WebSocket handshake that a proxy has made a plain request. Its client would drop the records
+     */
     public static boolean isWanted(Call call) {
-        return call.request().getAttribute(AttributeKeys.webSocketUpgrade).isPresent()
+        boolean upgrades =
+                call.request().getAttribute(AttributeKeys.webSocketUpgrade).isPresent();
+        if (!upgrades && call.header("Sec-WebSocket-Key").isPresent()) {
+            throw HttpError.of(
+                    400,
+                    "The WebSocket handshake lacks the headers Upgrade and Connection; a proxy must pass them on, over HTTP/1.1");
+        }
+        return upgrades
                 || call.header("Accept")
                         .filter(accept -> accept.contains("event-stream") || accept.contains("ndjson"))
                         .isPresent();
@@ -152,6 +164,8 @@ public final class StreamAnswer {
         Source<ByteString, NotUsed> chunks = explains ? StreamGuard.explained(bytes, asEvents) : bytes;
         return HttpResponse.create()
                 .addHeader(CacheControl.create(CacheDirectives.NO_CACHE))
+                // With nginx's default buffering, a leased job would wait in the proxy.
+                .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
                 .withEntity(HttpEntities.createChunked(asEvents ? EVENTS : LINES, chunks.via(unsent.pieces())));
     }
 

@@ -34,6 +34,11 @@ final class Verdicts {
 
     /** An entry of a list, or a message on a WebSocket. It may repeat the lease's duration, as a leased record has it. */
     static Said of(JsonNode entry) {
+        // The default is for a bare receipt, or a leased record that comes back. Anything else has meant another
+        // verdict.
+        if (!entry.has("type") && entry.size() > 1 && !entry.has("offset")) {
+            throw Fields.missing("type");
+        }
         AcknowledgeType type = AcknowledgementRequest.type(entry, TYPES);
         return new Said(
                 Fields.requiredText(entry, "receipt"),

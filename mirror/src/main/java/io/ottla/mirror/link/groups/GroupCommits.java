@@ -76,7 +76,8 @@ final class GroupCommits {
     /**
      * A group with members here owns its offsets in the topics that they read.
      *
-     * @param last whether the source's offsets are final. The members may be dead, so the group must have reached those
+     * @param last whether the group must have reached the source's offsets, because its members may be dead. That holds once those
+     *     offsets are final, and always for a queue, which a forgotten lease keeps in use
      */
     void membersRead(String group, Collection<String> topics, boolean last) {
         requireNonNull(refused.get(group))

@@ -9,6 +9,7 @@ import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -251,13 +252,19 @@ public final class GroupSync {
         Answers.of(sent).failures().forEach(commits::failed);
         if (!commits.withMembers().isEmpty()) {
             kinds.topicsRead(target.admin(), commits.withMembers())
-                    .forEach((group, topics) -> commits.membersRead(group, topics, occasion == Occasion.LAST));
+                    .forEach((group, topics) -> commits.membersRead(
+                            group,
+                            topics,
+                            occasion == Occasion.LAST || kinds.shares().contains(group)));
         }
         commits.refusedByTopic()
                 .forEach((topic, groups) -> problems.put(
                         REFUSED + topic,
                         "the offsets of " + named(groups)
-                                + " are not copied, because a group with members here takes none"));
+                                + " are not copied, because a group with members here takes none"
+                                + (Collections.disjoint(groups, kinds.shares())
+                                        ? ""
+                                        : "; a lease that a node has given out counts as a member until it ends")));
         commits.remember();
         warnings.ahead(commits.ahead());
         return commits.failures();
