@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -94,6 +95,34 @@ class GlobalStoresTest extends OnCluster {
 
         awaitValue(streams, "7", "7");
         assertThat(value(streams, "no number")).isNull();
+    }
+
+    @Test
+    void theNextStartReadsTheRowsAgainThatALoadHasSkipped() {
+        settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
+        AtomicBoolean outage = new AtomicBoolean(true);
+        Deserializer<String> remote = (topic, bytes) -> {
+            if (outage.get()) {
+                throw new IllegalStateException("the registry does not answer");
+            }
+            return new StringDeserializer().deserialize(topic, bytes);
+        };
+        Supplier<StreamsBuilder> table = () -> {
+            StreamsBuilder builder = new StreamsBuilder();
+            builder.globalTable(
+                    id,
+                    Consumed.with(Serdes.String(), Serdes.serdeFrom(new StringSerializer(), remote)),
+                    Materialized.as("store"));
+            return builder;
+        };
+        write("a");
+        KafkaStreams first = start(table.get());
+        await(() -> first.state() == KafkaStreams.State.RUNNING);
+        first.close();
+
+        outage.set(false);
+
+        awaitValue(start(table.get()), "a", "a");
     }
 
     @Test

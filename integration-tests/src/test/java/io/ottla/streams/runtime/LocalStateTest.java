@@ -15,8 +15,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StoreQueryParameters;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -265,6 +269,29 @@ class LocalStateTest extends OnCluster {
         settings.put("reconnect.backoff.max.ms", 50);
         write("a");
         awaitValue(start(counter()), "a", 2L);
+        assertThat(folder.resolve(id + "/ottla")).isDirectoryContaining("glob:**0_0.kept-*");
+    }
+
+    @Test
+    void aCheckpointStaysBeforeWhatAnotherOwnerHasLogged() {
+        settings.put("statestore.cache.max.bytes", 0);
+        write("a");
+        KafkaStreams first = start(counter());
+        await(() -> committed(id) == 1);
+        try (var other = new KafkaProducer<>(
+                Map.of("bootstrap.servers", settings.get("bootstrap.servers")),
+                new StringSerializer(),
+                new LongSerializer())) {
+            var unused = other.send(new ProducerRecord<>(id + "-store-changelog", 0, "theirs", 7L));
+        }
+        write("a");
+        await(() -> committed(id) == 2);
+        first.close();
+
+        KafkaStreams second = start(counter());
+
+        awaitValue(second, "a", 2L);
+        awaitValue(second, "theirs", 7L);
     }
 
     @Test

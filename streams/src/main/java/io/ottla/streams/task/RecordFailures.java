@@ -32,6 +32,8 @@ final class RecordFailures {
     /** Passes through the upstream processors without being handled again. */
     private @Nullable RuntimeException fatal;
 
+    private long unreadable;
+
     RecordFailures(TaskContext task, StreamsConfig config) {
         this.task = task;
         reading = config.deserializationExceptionHandler();
@@ -45,7 +47,12 @@ final class RecordFailures {
         return reading.getClass() != LogAndFailExceptionHandler.class;
     }
 
+    long unreadable() {
+        return unreadable;
+    }
+
     void deserialization(String node, ConsumerRecord<byte[], byte[]> raw, Exception cause) {
+        unreadable++;
         ErrorContext where = new ErrorContext(Origin.of(raw, raw.timestamp()), node, task.taskId());
         var response = ask(where, () -> reading.handleError(where, raw, cause));
         settle(

@@ -82,6 +82,11 @@ public final class Task {
         return context.failures.maySkipUnreadable();
     }
 
+    /** How many records the deserializers have failed on. */
+    public long unreadableRecords() {
+        return context.failures.unreadable();
+    }
+
     /** The open stores by name. */
     public Map<String, StateStore> stores() {
         return context.stores;

@@ -101,11 +101,14 @@ public final class ChangelogReader {
         long from = reading.position();
         if (from > reading.end) {
             LOG.warn(
-                    "Task {} drops its files: they reach offset {} of {}, which ends at {}",
+                    "Task {} is restored anew: its files reach offset {} of {}, which ends at {}",
                     reading.task.id(),
                     from,
                     reading.changelog,
                     reading.end);
+            if (!reading.task.part().global()) {
+                reading.task.foundAhead();
+            }
             throw new TaskCorruptedException(Set.of(reading.task.id()));
         }
         readings.put(reading.changelog, reading);
@@ -267,9 +270,13 @@ public final class ChangelogReader {
         // A global table's raw bytes would keep the unreadable records that the running instances have skipped.
         if (app.plan().reprocesses(reading.store) || (reading.task.part().global() && core.maySkipUnreadable())) {
             reading.task.beforeReprocessing(reading.store);
+            long unreadable = core.unreadableRecords();
             core.add(reading.changelog, records);
             while (core.buffered(reading.changelog) > 0) {
                 core.process();
+            }
+            if (core.unreadableRecords() > unreadable && !app.plan().reprocesses(reading.store)) {
+                reading.task.skippedWhileLoading(reading.store);
             }
         } else {
             core.restore(reading.store, records);

@@ -70,6 +70,12 @@ public final class LocalTask implements TaskHost {
     /** Whether the checkpoint was deleted for records that are processed again, and not written since. */
     private boolean reprocessing;
 
+    /** Whether the load of a global table has skipped records. The next start reads them again. */
+    private boolean lacksRows;
+
+    /** Whether the files have records that their changelog lacks. */
+    private boolean isAhead;
+
     private boolean sending;
     private boolean loggedSinceCommit;
 
@@ -205,6 +211,10 @@ public final class LocalTask implements TaskHost {
         if (!written.contains(partition)) {
             return;
         }
+        if (!app.settings().exactlyOnce() && offset > position(partition)) {
+            // Another owner has written in between. The next restore begins before its records.
+            return;
+        }
         if (phase != Phase.RUNNING) {
             positions.merge(partition, offset + 1, Math::max);
             return;
@@ -326,7 +336,7 @@ public final class LocalTask implements TaskHost {
             core().transactions().end();
         }
         flushStores();
-        if (phase == Phase.RUNNING && !keepsCheckpoint) {
+        if (lacksRows || (phase == Phase.RUNNING && !keepsCheckpoint)) {
             return;
         }
         Map<TopicPartition, Long> durable = new HashMap<>(positions);
@@ -361,7 +371,24 @@ public final class LocalTask implements TaskHost {
 
     /** Deletes the files of a closed task. */
     public void wipe() {
+        if (isAhead) {
+            files.keepAside(app.time().milliseconds());
+            isAhead = false;
+        }
         files.wipe();
+    }
+
+    /** The changelog was reset or has lost records. Nobody here knows which, so {@link #wipe} keeps the files. */
+    void foundAhead() {
+        isAhead = true;
+    }
+
+    /** The deserializer has failed for a record of a global table that is being loaded, perhaps only for a while. */
+    void skippedWhileLoading(String store) {
+        if (!lacksRows) {
+            LOG.warn("The global store {} lacks rows that could not be read. The next start tries them again", store);
+        }
+        lacksRows = true;
     }
 
     /** Closes processors and stores without a commit or a checkpoint. */

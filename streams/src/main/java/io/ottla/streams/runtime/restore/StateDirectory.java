@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -140,6 +141,22 @@ public final class StateDirectory implements AutoCloseable {
     void wipe(String task) {
         new Checkpoint(folder(task)).delete();
         delete(folder(task));
+    }
+
+    /** Gives a task's folder a name that nothing reads or deletes. */
+    void keepAside(String task, long nowMs) {
+        Path kept = root.resolve(task + ".kept-" + nowMs);
+        try {
+            Files.move(folder(task), kept);
+            LOG.warn(
+                    "The files of task {} are kept in {}. They may have the only copy of some state; delete them if not",
+                    task,
+                    kept);
+        } catch (NoSuchFileException none) {
+            LOG.debug("Task {} has no files", task);
+        } catch (IOException e) {
+            throw new ProcessorStateException("Cannot move " + folder(task) + " to " + kept + ": " + e, e);
+        }
     }
 
     /** Like {@link #wipe}, but keeps the folders of these stores. A database without its CURRENT file is unusable and goes. */

@@ -79,6 +79,13 @@ final class TaskFiles {
         }
     }
 
+    /** Moves the folder out of the way. With a store that has no changelog, it must stay. */
+    void keepAside(long nowMs) {
+        if (settings.exactlyOnce() || restorable()) {
+            directory.keepAside(folder, nowMs);
+        }
+    }
+
     /** Deletes the task's files from Kafka's library, unless they are the only copy of one of these stores. */
     void deleteLibraryCopy(Map<String, StateStore> open) {
         boolean needed = unloggedStores().stream().anyMatch(name -> {

@@ -50,9 +50,9 @@ final class Committer {
             output.flush();
             try {
                 if (app.settings().exactlyOnce()) {
-                    output.commitTransaction(forTransaction(offsets, tasks), consumer.groupMetadata());
+                    output.commitTransaction(fenced(forTransaction(offsets), tasks), consumer.groupMetadata());
                 } else {
-                    commitOffsets(new HashMap<>(offsets));
+                    commitOffsets(fenced(new HashMap<>(offsets), tasks));
                 }
             } catch (RebalanceInProgressException e) {
                 return false;
@@ -74,14 +74,16 @@ final class Committer {
         return marks;
     }
 
-    /**
-     * Offsets are left out only if their topic is surely gone, or their records would be processed twice. A transaction
-     * of punctuation results gets one unchanged offset, so that the group fences it too.
-     */
-    private Map<TopicPartition, OffsetAndMetadata> forTransaction(
-            Map<TopicPartition, OffsetAndMetadata> changed, List<ActiveTask> tasks) {
+    /** Offsets are left out only if their topic is surely gone, or their records would be processed twice. */
+    private Map<TopicPartition, OffsetAndMetadata> forTransaction(Map<TopicPartition, OffsetAndMetadata> changed) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(changed);
         leaveOut(offsets, deleted.confirmed(deleted.unknownToConsumer(offsets.keySet())));
+        return offsets;
+    }
+
+    /** A commit of punctuation results gets one unchanged offset, so that the group fences it too. */
+    private Map<TopicPartition, OffsetAndMetadata> fenced(
+            Map<TopicPartition, OffsetAndMetadata> offsets, List<ActiveTask> tasks) {
         if (offsets.isEmpty()) {
             tasks.stream()
                     .flatMap(task -> task.lastCommit().entrySet().stream())
