@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node faults operator starve soak twin connect-twin flow-twin fuzz scale bench format run dist outdated
+.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node faults operator starve soak week twin connect-twin flow-twin fuzz scale bench format run dist outdated
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -54,9 +54,10 @@ streams-oracle:  ## the same on brokers, through restarts, pauses, kills and swa
 multi-node:      ## the process tests of `make long`, IT=Name for some of them, ROUNDS=n for more rounds
 	$(PROCESSES) -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))
 
-faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true
+faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true, MIXED=true
 	$(PROCESSES) -Dit.test=FaultRunIT -Dottla.long=$(or $(LONG),true) -Dottla.secured=$(or $(SECURED),false) $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) \
-	  $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(NODES),-Dottla.nodes=$(NODES)) $(if $(ACTS),-Dottla.acts=$(ACTS)) $(if $(LOADS),-Dottla.loads=$(LOADS))
+	  $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(NODES),-Dottla.nodes=$(NODES)) $(if $(ACTS),-Dottla.acts=$(ACTS)) $(if $(LOADS),-Dottla.loads=$(LOADS)) \
+	  $(if $(MIXED),-Dottla.mixed=$(MIXED))
 
 operator: faults
 
@@ -65,6 +66,9 @@ starve:          ## MINUTES=n of three nodes beside 15 CPU hogs a core: only the
 
 soak:            ## MINUTES=n of faults, compaction and retention under load: histories are checked, memory and open files must stay flat
 	$(PROCESSES) -Dit.test=SoakIT -Dottla.soak.minutes=$(or $(MINUTES),5)
+
+week:            ## MINUTES=n (60) of users, topics, groups, producers and connectors that come and go: nothing may grow
+	$(PROCESSES) -Dottla.long=true -Dit.test=WeekIT -Dottla.week.minutes=$(or $(MINUTES),60)
 
 twin:            ## MINUTES=n of generated requests to Ottla and Apache Kafka 4.4.0, from SEED=n on; every response is compared
 	$(PROCESSES) -Dit.test=TwinIT -Dottla.twin.minutes=$(or $(MINUTES),5) $(if $(SEED),-Dottla.seed=$(SEED))

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.multinode.harness.TlsPorts;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -17,8 +17,6 @@ import java.util.Map;
 /** A client of Connect's REST API, for a node or one of Kafka's workers. */
 public class ConnectClient {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String address;
 
@@ -106,7 +104,7 @@ public class ConnectClient {
     /** Status 0 stands for a worker that does not answer (yet). */
     Answer call(String method, String path, Map<String, ?> body) {
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + path))
+            HttpRequest request = HttpRequest.newBuilder(URI.create(TlsPorts.url(address) + path))
                     .timeout(Duration.ofSeconds(90))
                     .header("Content-Type", "application/json")
                     .method(
@@ -115,7 +113,8 @@ public class ConnectClient {
                                     ? HttpRequest.BodyPublishers.noBody()
                                     : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
                     .build();
-            HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response =
+                    TlsPorts.httpClient(address).send(request, HttpResponse.BodyHandlers.ofString());
             return new Answer(response.statusCode(), JSON.readTree(response.body()));
         } catch (IOException e) {
             return new Answer(0, JSON.createObjectNode().put("failure", e.toString()));

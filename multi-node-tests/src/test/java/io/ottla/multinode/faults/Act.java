@@ -1,5 +1,7 @@
 package io.ottla.multinode.faults;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +23,7 @@ enum Act {
     KILL_ALL(scripted(ProcessActs::killAll)),
     PAUSE_ALL(scripted(ProcessActs::pauseAll)),
     PAUSE_BELOW_MINIMUM(scripted(ProcessActs::pauseBelowMinimum)),
+    PAUSE_BESIDE_START(scripted(ProcessActs::pauseBesideStart)),
     ROLL(scripted(ProcessActs::roll)),
     STORM(scripted(ProcessActs::storm)),
     STARVE(scripted(ProcessActs::starve)),
@@ -37,11 +40,11 @@ enum Act {
     MOVE_ALL(scripted(AddressActs::moveAll)),
     SWAP_TWO(scripted(AddressActs::swapTwo)),
     START_STRANGER(scripted(AddressActs::startStranger)),
-    DECOMMISSION_AND_UNDO(scripted(SizeActs::decommissionAndUndo), Need.PLAINTEXT),
-    SHRINK_AND_GROW(scripted(SizeActs::shrinkAndGrow), Need.PLAINTEXT),
-    GROW_AND_SHRINK(scripted(SizeActs::growAndShrink), Need.PLAINTEXT),
-    DECOMMISSION_BESIDE_FAULT(scripted(SizeActs::decommissionBesideFault), Need.PLAINTEXT),
-    LOSE_RACK(scripted(SizeActs::loseRack), Need.PLAINTEXT),
+    DECOMMISSION_AND_UNDO(scripted(SizeActs::decommissionAndUndo)),
+    SHRINK_AND_GROW(scripted(SizeActs::shrinkAndGrow), Need.EQUAL_NODES),
+    GROW_AND_SHRINK(scripted(SizeActs::growAndShrink)),
+    DECOMMISSION_BESIDE_FAULT(scripted(SizeActs::decommissionBesideFault)),
+    LOSE_RACK(scripted(SizeActs::loseRack)),
 
     CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),
     CUT_ONE_WAY(lasting(NetworkActs::cutOneWay), Need.NETWORK),
@@ -49,7 +52,7 @@ enum Act {
     CUT_LAST_COPY(scripted(NetworkActs::cutLastCopyFromController), Need.NETWORK),
     RESTART_BRIDGE(scripted(NetworkActs::cutPairAndRestartBridge), Need.NETWORK),
     CUT_FROM_CONTROLLER(lasting(NetworkActs::cutFromController), Need.NETWORK),
-    CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK, Need.PLAINTEXT),
+    CUT_KAFKA_PORT(lasting(NetworkActs::cutKafkaPort), Need.NETWORK),
     CUT_NODE_PORT(lasting(NetworkActs::cutNodePort), Need.NETWORK),
     BLACK_HOLE(lasting(NetworkActs::blackHole), Need.NETWORK),
 
@@ -61,21 +64,25 @@ enum Act {
     FAIL_SEGMENT(scripted(DiskActs::failSegment), Need.DISKS),
     FAIL_JOURNAL(scripted(DiskActs::failJournal), Need.DISKS),
     FILL_DISK(lasting(DiskActs::fill), Need.DISKS),
-    FILL_ALL_DISKS(scripted(FullDiskActs::fillAll), Need.DISKS, Need.PLAINTEXT),
+    FILL_ALL_DISKS(scripted(FullDiskActs::fillAll), Need.DISKS),
     SLOW_DISK(lasting(DiskActs::slowDown), Need.DISKS),
     POWER_OFF(lasting(PowerActs::one), Need.DISKS),
     POWER_OFF_AND_KILL(scripted(PowerActs::oneAndKillOthers), Need.DISKS),
+    POWER_OFF_AFTER_MOVE(scripted(PowerActs::afterMove), Need.DISKS),
     POWER_OFF_ALL(scripted(PowerActs::all), Need.DISKS),
 
-    STOP_STORE(scripted(StoreActs::stop), Need.STORE, Need.PLAINTEXT),
-    CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.PLAINTEXT),
-    ELECT_UNCLEANLY(scripted(StoreActs::electUncleanly), Need.STORE, Need.PLAINTEXT),
+    STOP_STORE(scripted(StoreActs::stop), Need.STORE),
+    CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.RAISED_LEVEL),
+    ELECT_UNCLEANLY(scripted(StoreActs::electUncleanly), Need.STORE),
 
     REMOVE_SEGMENT(scripted(DamageActs::removeSegment)),
     SHORTEN_SEGMENT(scripted(DamageActs::shortenSegment)),
     FLIP_BIT(scripted(DamageActs::flipBit)),
     ZERO_BLOCK(scripted(DamageActs::zeroBlock)),
-    DAMAGE_ALL(scripted(DamageActs::damageAll));
+    DAMAGE_ALL(scripted(DamageActs::damageAll)),
+
+    UPGRADE(scripted(UpgradeActs::roll)),
+    RAISE_LEVEL(scripted(UpgradeActs::raiseLevel));
 
     private final Steps steps;
     private final Set<Need> needs;
@@ -86,8 +93,9 @@ enum Act {
         DISKS,
         /** MinIO. Without it, tiered topics use a directory. */
         STORE,
-        /** The command line has no certificate, and secured nodes replicate over a port of their own. */
-        PLAINTEXT
+        /** Any one node can do the work of all loads. */
+        EQUAL_NODES,
+        RAISED_LEVEL
     }
 
     private record Steps(boolean lasts, BiFunction<Scene, Integer, Optional<Fault>> take) {}
@@ -106,6 +114,11 @@ enum Act {
             script.accept(scene, victim);
             return Optional.empty();
         });
+    }
+
+    /** Those that can happen any number of times, and in any order. */
+    static List<Act> faults() {
+        return List.copyOf(EnumSet.complementOf(EnumSet.of(UPGRADE, RAISE_LEVEL)));
     }
 
     boolean lasts() {

@@ -57,6 +57,7 @@ final class AddressActs {
         String address = scene.cluster().akka(dead);
         scene.note("start another cluster at " + address);
         try (OttlaProcess stranger = OttlaProcess.start(NodeSettings.named("stranger")
+                .with(Security.betweenNodes(scene.node(dead).settings()))
                 .at(scene.cluster().site(dead).besidePlace())
                 .inCluster(List.of("--akka", address)))) {
             await("the stranger warns of the messages that it drops")

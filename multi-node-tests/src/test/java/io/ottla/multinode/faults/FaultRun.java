@@ -17,24 +17,18 @@ import org.junit.jupiter.api.Assumptions;
 final class FaultRun {
     private final Plan plan;
     private final Stage stage;
-    private final String command;
     private final List<String> story = new ArrayList<>();
     private int played;
 
-    private FaultRun(Plan plan, Stage stage, boolean secured) {
+    private FaultRun(Plan plan, Stage stage) {
         this.plan = plan;
         this.stage = stage;
-        this.command = plan.command() + (secured ? " SECURED=true" : "");
     }
 
-    static void run(Plan plan, boolean secured) {
+    static void run(Plan plan) {
         try (Stage stage = new Stage(plan.nodes())) {
-            if (plan.chapters().stream().anyMatch(chapter -> chapter.loads().contains(Loads.PIPELINE))) {
-                Assumptions.assumeFalse(secured, "the pipeline has no secured form");
-                stage.makeUnequal();
-            }
-            stage.start(plan.chapters().stream().anyMatch(Plan.Chapter::needsStore), secured);
-            FaultRun run = new FaultRun(plan, stage, secured);
+            stage.start(plan);
+            FaultRun run = new FaultRun(plan, stage);
             run.playAll();
             stage.forget();
             Assumptions.assumeTrue(run.played > 0, "this cluster can have none of the acts");
@@ -42,12 +36,13 @@ final class FaultRun {
     }
 
     private void playAll() {
-        tell(command);
+        tell(plan.command());
         try {
             plan.chapters().forEach(this::play);
         } catch (RuntimeException | AssertionError failure) {
             tell("failed; the logs and thread dumps are in " + stage.keepEvidence());
-            throw new AssertionError(failure + "\n" + String.join("\n", story) + "\nrepeat with: " + command, failure);
+            throw new AssertionError(
+                    failure + "\n" + String.join("\n", story) + "\nrepeat with: " + plan.command(), failure);
         }
         tell("no anomaly in " + played + " rounds");
     }
@@ -56,6 +51,7 @@ final class FaultRun {
         List<String> topics = chapter.loads().stream()
                 .map(load -> load + "-" + chapter.rounds().get(0).number())
                 .toList();
+        tell("start the loads " + topics);
         List<Load> loads = new ArrayList<>();
         try {
             chapter.loads().forEach(load -> loads.add(load.start(stage, topics.get(loads.size()))));
@@ -68,7 +64,7 @@ final class FaultRun {
             tell("check the histories of " + topics);
             loads.forEach(Load::finish);
             int tiered = chapter.loads().indexOf(Loads.TIERED);
-            if (tiered >= 0 && stage.has(Act.Need.PLAINTEXT)) {
+            if (tiered >= 0) {
                 tell("restore " + topics.get(tiered) + " in a new cluster");
                 StoreActs.restore(stage, topics.get(tiered), (Workload) loads.get(tiered));
             }
@@ -76,7 +72,10 @@ final class FaultRun {
             loads.forEach(Load::close);
         }
         try (Admin admin = JavaClients.admin(stage.cluster().bootstrap())) {
-            JavaClients.get(admin.deleteTopics(topics).all());
+            List<String> used = JavaClients.get(admin.listTopics().names()).stream()
+                    .filter(name -> topics.stream().anyMatch(name::contains))
+                    .toList();
+            JavaClients.get(admin.deleteTopics(used).all());
         }
     }
 

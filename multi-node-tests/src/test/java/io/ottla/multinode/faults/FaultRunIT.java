@@ -1,6 +1,5 @@
 package io.ottla.multinode.faults;
 
-import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -11,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class FaultRunIT {
     @Test
     void losesNothingGoesOnWithAMajorityAndTellsTheTruth() {
-        FaultRun.run(Plan.of(System.getProperties()), Boolean.getBoolean("ottla.secured"));
+        Assumptions.assumeTrue(Plan.isChosen(false, System.getProperties()), "the mixed run was chosen");
+        FaultRun.run(Plan.of(System.getProperties()));
     }
 
     @Test
-    void connectorsLinksAndFlowsGoOnAmongUnequalNodes() {
-        Optional<Plan> plan = Plan.ofPipeline(System.getProperties());
-        Assumptions.assumeTrue(plan.isPresent(), "other acts or loads were chosen");
-        FaultRun.run(plan.orElseThrow(), Boolean.getBoolean("ottla.secured"));
+    void allPartsGoOnTogetherThroughAnUpgradeOfSecuredAndUnequalNodes() {
+        Assumptions.assumeTrue(Plan.isChosen(true, System.getProperties()), "the other run was chosen");
+        FaultRun.run(Plan.mixed(System.getProperties()));
     }
 }

@@ -1,21 +1,35 @@
 package io.ottla.multinode.faults;
 
-import io.ottla.multinode.connect.PipelineLoad;
+import io.ottla.multinode.connect.ConnectLoad;
+import io.ottla.multinode.connect.CopyLoad;
 import io.ottla.multinode.streams.WordCountLoad;
+import io.ottla.multinode.workload.BalancerLoad;
 import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.QueueWorkload;
+import io.ottla.multinode.workload.Upserts;
 import io.ottla.multinode.workload.Workload;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /** The workloads that a run can have. A part of the product adds its own here. Each has a topic of the name that it is given. */
 enum Loads {
     RECORDS((stage, topic) ->
-            Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage))),
-    TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage))),
+            Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage, true))),
+    /** The same without transactions. */
+    PLAIN((stage, topic) ->
+            Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage, false))),
+    COMPACTED((stage, topic) -> new Upserts(stage.cluster(), topic, stage.bootstrap())),
+    TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
+    BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap())),
     STREAMS((stage, topic) -> new WordCountLoad(topic, stage.bootstrap())),
-    PIPELINE((stage, topic) -> new PipelineLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap()));
+    CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
+    LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
+    FLOW((stage, topic) -> new CopyLoad.OfFlow(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap()));
+
+    /** These loads need the plugin, a second cluster or the settings of a flow. */
+    static final Set<Loads> ON_UNEQUAL_NODES = Set.of(CONNECT, LINK, FLOW);
 
     private static final int RECORDS_PER_SECOND = 200;
 
@@ -29,8 +43,8 @@ enum Loads {
         return start.apply(stage, topic);
     }
 
-    private static Workload.Traffic traffic(Stage stage) {
-        return new Workload.Traffic(stage.bootstrap(), RECORDS_PER_SECOND);
+    private static Workload.Traffic traffic(Stage stage, boolean transactional) {
+        return new Workload.Traffic(stage.bootstrap(), RECORDS_PER_SECOND, transactional);
     }
 
     @Override

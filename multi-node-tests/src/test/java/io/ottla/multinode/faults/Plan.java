@@ -18,10 +18,12 @@ import java.util.stream.Stream;
  * What a run does.
  *
  * @param nodes how many the cluster has
+ * @param secured whether the cluster has {@link Security}
+ * @param mixed whether it is a run of all parts together
  * @param chapters one after the other, on the same cluster
  * @param command the line that repeats the run
  */
-record Plan(int nodes, List<Chapter> chapters, String command) {
+record Plan(int nodes, boolean secured, boolean mixed, List<Chapter> chapters, String command) {
     /** CI has time for one act of each family. */
     private static final String SHORT_ACTS =
             "fill-all-disks,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
@@ -29,9 +31,12 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     private static final String ACTS_ON_PARTS = Form.of(
             "power-off-all",
             "kill,roll,pause,replace-disk,kill@controller,kill-all,power-off-all,stop-store,cut-store,elect-uncleanly");
-    private static final String ACTS_ON_PIPELINE = Form.of(
-            "kill@controller",
-            "kill,roll,pause,cut-off,kill@controller,hang-data,replace-disk,cut-pair,pause-all,kill-all");
+
+    /** CI has time for one fault, beside the parts that no other short run has. {@code UpgradeIT} does its upgrade. */
+    private static final String SHORT_MIXED_ACTS = "kill@controller";
+
+    private static final String SHORT_MIXED_LOADS = "connect,link,flow";
+    private static final int MIXED_ROUNDS = 20;
 
     /** None of them loses an acknowledged record. */
     private static final String ACTS_ON_STREAMS = "kill,kill@controller,pause,cut-off,hang-data,kill-all";
@@ -39,64 +44,112 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     private static final int ROUNDS_PER_CHAPTER = 10;
 
     /** Rounds that share their clients. Then the histories are checked and dropped, so that a run of any length fits into memory. */
-    record Chapter(List<Loads> loads, List<Round> rounds) {
-        boolean needsStore() {
-            return loads.contains(Loads.TIERED)
-                    || rounds.stream()
-                            .flatMap(round -> round.strikes().stream())
-                            .anyMatch(strike -> strike.act().needs().contains(Act.Need.STORE));
+    record Chapter(List<Loads> loads, List<Round> rounds) {}
+
+    /** The properties that {@code make faults} sets. */
+    private record Options(
+            long seed, int nodes, Optional<Integer> count, Optional<String> acts, Optional<String> loads) {
+        static Options of(Properties given) {
+            int nodes = Integer.parseInt(given.getProperty("ottla.nodes", "3"));
+            if (nodes != 3 && nodes != 5) {
+                throw new IllegalArgumentException("a run has 3 or 5 nodes, not " + nodes);
+            }
+            return new Options(
+                    Long.parseLong(given.getProperty("ottla.seed", String.valueOf(Form.of(1L, System.nanoTime())))),
+                    nodes,
+                    Optional.ofNullable(given.getProperty("ottla.crash.rounds")).map(Integer::valueOf),
+                    Optional.ofNullable(given.getProperty("ottla.acts")),
+                    Optional.ofNullable(given.getProperty("ottla.loads")));
+        }
+
+        boolean chooseNothing() {
+            return count.isEmpty() && acts.isEmpty() && loads.isEmpty();
+        }
+
+        /** The named acts. Without any, the short form has these. */
+        Optional<List<Round>> rounds(String ofShortForm) {
+            return acts.or(() -> Form.of(Optional.of(ofShortForm), Optional.empty()))
+                    .map(names -> named(names, count, 1, seed));
+        }
+
+        String command() {
+            return "make faults SEED=" + seed + " NODES=" + nodes + Form.of(" LONG=false", "")
+                    + count.map(" ROUNDS=%d"::formatted).orElse("")
+                    + acts.map(" ACTS="::concat).orElse("")
+                    + loads.map(" LOADS="::concat).orElse("");
         }
     }
 
-    /** Reads the properties that {@code make faults} sets. Without any, further chapters have the loads of other parts. */
+    /** The run in which every act comes once. Without options, further chapters have the loads of other parts. */
     static Plan of(Properties given) {
-        long seed = Long.parseLong(given.getProperty("ottla.seed", String.valueOf(Form.of(1L, System.nanoTime()))));
-        Optional<String> acts = Optional.ofNullable(given.getProperty("ottla.acts"));
-        Optional<Integer> count =
-                Optional.ofNullable(given.getProperty("ottla.crash.rounds")).map(Integer::valueOf);
-        Optional<String> loads = Optional.ofNullable(given.getProperty("ottla.loads"));
-        int nodes = Integer.parseInt(given.getProperty("ottla.nodes", "3"));
-        if (nodes != 3 && nodes != 5) {
-            throw new IllegalArgumentException("a run has 3 or 5 nodes, not " + nodes);
-        }
-        List<Round> rounds = acts.or(() -> Form.of(Optional.of(SHORT_ACTS), Optional.empty()))
-                .map(names -> named(names, count, 1, seed))
-                .orElseGet(() -> drawn(count, seed));
-        List<Loads> chosen = Stream.of(loads.orElse("records").split(",", -1))
-                .map(name -> find(Loads.values(), name))
-                .toList();
-        List<Chapter> chapters = new ArrayList<>();
-        for (int first = 0; first < rounds.size(); first += ROUNDS_PER_CHAPTER) {
-            chapters.add(
-                    new Chapter(chosen, rounds.subList(first, Math.min(rounds.size(), first + ROUNDS_PER_CHAPTER))));
-        }
-        if (acts.isEmpty() && count.isEmpty() && loads.isEmpty()) {
-            chapters.add(new Chapter(
-                    List.of(Loads.TIERED, Loads.QUEUE), named(ACTS_ON_PARTS, count, rounds.size() + 1, seed)));
+        Options options = Options.of(given);
+        List<Round> rounds = options.rounds(SHORT_ACTS).orElseGet(() -> drawn(options.count(), options.seed()));
+        List<Chapter> chapters = new ArrayList<>(chapters(loads(options.loads().orElse("records")), rounds));
+        if (options.chooseNothing()) {
+            List<Round> onParts = named(ACTS_ON_PARTS, Optional.empty(), rounds.size() + 1, options.seed());
+            chapters.add(new Chapter(List.of(Loads.TIERED, Loads.QUEUE), onParts));
             if (Form.of(false, true)) {
-                int next = chapters.stream()
-                                .mapToInt(chapter -> chapter.rounds().size())
-                                .sum()
-                        + 1;
-                chapters.add(new Chapter(List.of(Loads.STREAMS), named(ACTS_ON_STREAMS, count, next, seed)));
+                int next = rounds.size() + onParts.size() + 1;
+                chapters.add(new Chapter(
+                        List.of(Loads.STREAMS), named(ACTS_ON_STREAMS, Optional.empty(), next, options.seed())));
             }
         }
-        String command = "make faults SEED=" + seed + " NODES=" + nodes + Form.of(" LONG=false", "")
-                + count.map(" ROUNDS=%d"::formatted).orElse("")
-                + acts.map(" ACTS="::concat).orElse("")
-                + loads.map(" LOADS="::concat).orElse("");
-        return new Plan(nodes, List.copyOf(chapters), command);
+        boolean secured = Boolean.parseBoolean(given.getProperty("ottla.secured"));
+        String command = options.command() + " MIXED=false" + (secured ? " SECURED=true" : "");
+        return new Plan(options.nodes(), secured, false, List.copyOf(chapters), command);
     }
 
-    /** The run of Connect and Mirror, whose nodes differ from those of {@link #of}. Empty if the properties choose what to run. */
-    static Optional<Plan> ofPipeline(Properties given) {
-        if (Stream.of("ottla.acts", "ottla.crash.rounds", "ottla.loads").anyMatch(given::containsKey)) {
-            return Optional.empty();
-        }
-        Properties chosen = new Properties(given);
-        chosen.setProperty("ottla.acts", ACTS_ON_PIPELINE);
-        chosen.setProperty("ottla.loads", Loads.PIPELINE.toString());
-        return Optional.of(of(chosen));
+    /** The run of all parts together, on a secured cluster of unequal nodes. A {@link Mix} chooses what the options leave open. */
+    static Plan mixed(Properties given) {
+        Options options = Options.of(given);
+        Mix mix = Mix.of(options.seed(), options.count().orElse(MIXED_ROUNDS));
+        List<Loads> loads = options.loads()
+                .or(() -> Form.of(Optional.of(SHORT_MIXED_LOADS), Optional.empty()))
+                .map(Plan::loads)
+                .orElse(mix.loads());
+        List<Round> rounds = options.rounds(SHORT_MIXED_ACTS).orElse(mix.rounds());
+        return new Plan(options.nodes(), true, true, chapters(loads, rounds), options.command() + " MIXED=true");
+    }
+
+    /** Whether {@code make faults} does the mixed run, or the other. Without options it does both. */
+    static boolean isChosen(boolean mixed, Properties given) {
+        return given.containsKey("ottla.mixed")
+                ? Boolean.parseBoolean(given.getProperty("ottla.mixed")) == mixed
+                : !mixed || Options.of(given).chooseNothing();
+    }
+
+    boolean has(Loads load) {
+        return chapters.stream().anyMatch(chapter -> chapter.loads().contains(load));
+    }
+
+    boolean has(Act act) {
+        return acts().anyMatch(act::equals);
+    }
+
+    boolean needsStore() {
+        return has(Loads.TIERED) || acts().anyMatch(act -> act.needs().contains(Act.Need.STORE));
+    }
+
+    private Stream<Act> acts() {
+        return chapters.stream()
+                .flatMap(chapter -> chapter.rounds().stream())
+                .flatMap(round -> round.strikes().stream())
+                .map(Strike::act);
+    }
+
+    private static List<Loads> loads(String names) {
+        return names.equals("all")
+                ? Mix.PARTS
+                : Stream.of(names.split(",", -1))
+                        .map(name -> find(Loads.values(), name))
+                        .toList();
+    }
+
+    private static List<Chapter> chapters(List<Loads> loads, List<Round> rounds) {
+        return IntStream.iterate(0, first -> first < rounds.size(), first -> first + ROUNDS_PER_CHAPTER)
+                .mapToObj(first ->
+                        new Chapter(loads, rounds.subList(first, Math.min(rounds.size(), first + ROUNDS_PER_CHAPTER))))
+                .toList();
     }
 
     /** The rounds of a list such as {@code move-all,pause@controller+slow-disk}, in its order and then from its start again. */
@@ -127,7 +180,7 @@ record Plan(int nodes, List<Chapter> chapters, String command) {
     /** Every act once, and then any act or pair, as often as each other. A longer run from the same seed begins with the same rounds. */
     static List<Round> drawn(Optional<Integer> count, long seed) {
         Random random = new Random(seed);
-        List<Act> acts = new ArrayList<>(List.of(Act.values()));
+        List<Act> acts = new ArrayList<>(Act.faults());
         List<Round> rounds = new ArrayList<>();
         for (int index = 0; index < count.orElse(acts.size()); index++) {
             boolean first = index < acts.size();

@@ -7,6 +7,8 @@ import io.ottla.multinode.faults.Round.Strike;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,10 +18,10 @@ class PlanTest {
     void aDrawnRunBeginsWithEveryActAndGoesOnWithPairsToo() {
         List<Round> rounds = Plan.drawn(Optional.of(200), 7);
 
-        assertThat(rounds.subList(0, Act.values().length))
+        assertThat(rounds.subList(0, Act.faults().size()))
                 .flatMap(Round::strikes)
                 .map(Strike::act)
-                .containsExactlyInAnyOrder(Act.values());
+                .containsExactlyInAnyOrderElementsOf(Act.faults());
         assertThat(rounds)
                 .filteredOn(round -> round.strikes().size() == 2)
                 .isNotEmpty()
@@ -32,6 +34,38 @@ class PlanTest {
         assertThat(Plan.drawn(Optional.of(100), 7).subList(0, 60))
                 .isEqualTo(Plan.drawn(Optional.of(60), 7))
                 .isNotEqualTo(Plan.drawn(Optional.of(60), 8));
+    }
+
+    @Test
+    void aMixUpgradesAndRaisesTheLevelOnceAndHasHalfOfTheRest() {
+        for (long seed = 0; seed < 50; seed++) {
+            Mix mix = Mix.of(seed, 1_000);
+            List<Act> acts = mix.rounds().stream()
+                    .flatMap(round -> round.strikes().stream())
+                    .map(Strike::act)
+                    .toList();
+
+            assertThat(acts).startsWith(Act.UPGRADE).containsOnlyOnce(Act.UPGRADE, Act.RAISE_LEVEL);
+            assertThat(Set.copyOf(acts))
+                    .hasSizeBetween(
+                            2 + Act.faults().size() / 2, 3 + Act.faults().size() / 2);
+            assertThat(mix.loads()).filteredOn(Mix.PARTS::contains).hasSizeBetween(4, 5);
+            assertThat(mix.loads().get(0)).isIn(Loads.RECORDS, Loads.PLAIN);
+            assertThat(mix.rounds()).startsWith(Mix.of(seed, 10).rounds().toArray(Round[]::new));
+        }
+    }
+
+    @Test
+    void everyTwoPartsMeetInTheMixesOfSomeSeeds() {
+        List<List<Loads>> mixes = LongStream.range(0, 40)
+                .mapToObj(seed -> Mix.of(seed, 1).loads())
+                .toList();
+
+        for (Loads one : Mix.PARTS) {
+            assertThat(mixes).anyMatch(loads -> !loads.contains(one));
+            assertThat(Mix.PARTS)
+                    .allMatch(other -> mixes.stream().anyMatch(loads -> loads.containsAll(List.of(one, other))));
+        }
     }
 
     @Test

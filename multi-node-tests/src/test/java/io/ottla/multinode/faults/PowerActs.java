@@ -38,6 +38,18 @@ final class PowerActs {
         scene.start(victim);
     }
 
+    /** A sole replica that is on its disk moves to the victim, which loses power as soon as the move has ended. */
+    static void afterMove(Scene scene, int victim) {
+        int source = scene.anyOf(scene.others(victim));
+        SoleReplica sole = SoleReplica.on(scene, source);
+        FaultyDisk.writeBack(scene.node(source).data());
+        SoleReplica moved = sole.moveTo(victim);
+        scene.kill(victim);
+        losePower(scene, victim);
+        scene.start(victim);
+        moved.assertKept();
+    }
+
     /** Only what is fsynced before its acknowledgement outlasts this, so the operator has asked for that some time before. */
     static void all(Scene scene, int victim) {
         setFlush(scene, AlterConfigOp.OpType.SET);

@@ -126,6 +126,30 @@ final class ProcessActs {
         scene.deleteTopic(topic);
     }
 
+    /** The controller stands still while another node starts. Once it is replaced, it goes on and answers what it was asked. */
+    static void pauseBesideStart(Scene scene, int victim) {
+        int controller = scene.controller();
+        int starting = victim == controller ? scene.anyOf(scene.others(victim)) : victim;
+        scene.stop(starting);
+        scene.node(starting).relaunch();
+        scene.watch()
+                .await(
+                        "node " + starting + " answers",
+                        () -> assertThat(scene.node(starting).health("live")).isEqualTo(200));
+        int logged = downingsFenced(scene, controller);
+        scene.note("pause " + controller);
+        scene.node(controller).sigstop();
+        // A starting node is not always ready to vote, and then nobody can replace the controller.
+        long begun = System.nanoTime();
+        scene.watch()
+                .await(
+                        "another controller",
+                        () -> assertThat(downingsFenced(scene, controller) > logged
+                                        || Scene.since(begun).compareTo(NEARLY_DOWNED) > 0)
+                                .isTrue());
+        scene.node(controller).sigcont();
+    }
+
     /** Every node is restarted in turn. The next one stops as soon as the one before is ready. */
     static void roll(Scene scene, int victim) {
         for (int node : scene.shuffled(scene.nodes())) {

@@ -26,6 +26,15 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** Mutual TLS on every port of a run's cluster. The clients are no super users, so they depend on the ACLs. */
 record Security(Path folder, List<Site> sites) {
+    private static final String CERTIFICATES = "ottla.cluster.certificates";
+
+    /** What a further node needs, so that this one's messages reach it. */
+    static Map<String, String> betweenNodes(NodeSettings node) {
+        return node.settings().containsKey(CERTIFICATES)
+                ? Map.of(CERTIFICATES, node.settings().get(CERTIFICATES))
+                : Map.of();
+    }
+
     /** Makes the certificates. That of the nodes is good for every site. */
     NodeSettings secure(NodeSettings settings) {
         String hosts = sites.stream()
@@ -37,7 +46,8 @@ record Security(Path folder, List<Site> sites) {
         Ottla.run("cluster", "certificates", "--dir", folder + "/clients", "admin", "worker")
                 .output();
         return settings.with("listeners", "SSL://127.0.0.1:0")
-                .with("ottla.cluster.certificates", folder + "/nodes/node")
+                .with("ottla.internal.port", sites.get(0).inside().isEmpty() ? "0" : String.valueOf(Site.INTERNAL_PORT))
+                .with(CERTIFICATES, folder + "/nodes/node")
                 .with("ssl.client.auth", "required")
                 .with("ssl.keystore.type", "PEM")
                 .with("ssl.keystore.location", folder + "/nodes/node/node.pem")
@@ -67,13 +77,21 @@ record Security(Path folder, List<Site> sites) {
                         .allMatch(node -> NodeView.of(node.bootstrap()).topics().contains("visible")));
     }
 
+    /** The client settings of the user whom {@link #admitClients} admits. */
+    Map<String, String> ofWorker() {
+        return of("worker");
+    }
+
     private void actAs(String user) {
-        Map<String, String> settings = Map.of(
+        sites.forEach(site -> TlsPorts.use(site, of(user)));
+    }
+
+    private Map<String, String> of(String user) {
+        return Map.of(
                 "security.protocol", "SSL",
                 "ssl.keystore.type", "PEM",
                 "ssl.keystore.location", folder + "/clients/" + user + "/node.pem",
                 "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder + "/nodes/ca.pem");
-        sites.forEach(site -> TlsPorts.use(site, settings));
     }
 }

@@ -106,7 +106,10 @@ final class SizeActs {
         scene.cluster()
                 .join(
                         scene.stage().vacant().getFirst(),
-                        own -> own.with("node.id", String.valueOf(added)).with("broker.rack", Stage.rack(neighbour)));
+                        own -> scene.stage()
+                                .upgraded(added, own)
+                                .with("node.id", String.valueOf(added))
+                                .with("broker.rack", Stage.rack(neighbour)));
         return added;
     }
 

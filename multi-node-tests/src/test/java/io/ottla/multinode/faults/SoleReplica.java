@@ -8,8 +8,10 @@ import io.ottla.multinode.harness.NodeView;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.EligibleLeadersNotAvailableException;
@@ -25,17 +27,33 @@ final class SoleReplica {
     private final int node;
     private final TopicPartition partition;
 
-    private SoleReplica(Scene scene, int node) {
+    private SoleReplica(Scene scene, int node, String topic) {
         this.scene = scene;
         this.node = node;
-        this.partition = new TopicPartition(scene.createTopic("sole", List.of(node), Map.of()), 0);
+        this.partition = new TopicPartition(topic, 0);
     }
 
     /** Creates the topic on this node, and writes to it. */
     static SoleReplica on(Scene scene, int node) {
-        SoleReplica sole = new SoleReplica(scene, node);
+        SoleReplica sole = new SoleReplica(scene, node, scene.createTopic("sole", List.of(node), Map.of()));
         JavaClients.produce(sole.bootstrap(), sole.partition.topic(), 0, RECORDS);
         return sole;
+    }
+
+    /** Waits until the replica is on another node. */
+    SoleReplica moveTo(int target) {
+        scene.note("move " + partition + " from " + node + " to " + target);
+        try (Admin admin = JavaClients.admin(bootstrap())) {
+            JavaClients.get(admin.alterPartitionReassignments(
+                            Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(target)))))
+                    .all());
+        }
+        scene.watch()
+                .await(
+                        "the end of the move",
+                        () -> assertThat(scene.cluster().holders(partition.topic()))
+                                .containsOnly(target));
+        return new SoleReplica(scene, target, partition.topic());
     }
 
     TopicPartition partition() {

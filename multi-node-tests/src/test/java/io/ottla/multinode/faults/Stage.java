@@ -13,12 +13,15 @@ import io.ottla.multinode.harness.Place;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.Site;
 import io.ottla.multinode.harness.TlsPorts;
+import io.ottla.multinode.harness.Version;
+import io.ottla.multinode.workload.BalancerLoad;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,23 +69,22 @@ final class Stage implements AutoCloseable {
         }
     }
 
-    /** Before the start: gives the nodes other roles and plugins, and starts a second cluster on the test's own host. */
-    void makeUnequal() {
+    /** Gives the nodes other roles and plugins, and starts a second cluster on the test's own host. */
+    private void makeUnequal(Map<String, String> credentials) {
         NodeAddresses free = Site.free().addresses();
         String host = network.map(own -> own.host(NodeNetwork.TEST_HOST)).orElse("127.0.0.1");
         Place place = new Place(new NodeAddresses(free.kafka().replace("127.0.0.1", host), free.http()), List.of());
-        String first = sites.subList(0, nodes.size()).stream()
-                .map(site -> site.addresses().kafka())
-                .collect(Collectors.joining(","));
-        unequal = Optional.of(new UnequalNodes(folder, place, first));
+        Map<String, String> west = new HashMap<>(credentials);
+        west.put("bootstrap.servers", bootstrap());
+        unequal = Optional.of(new UnequalNodes(folder, place, west));
     }
 
     UnequalNodes unequalNodes() {
         return unequal.orElseThrow();
     }
 
-    /** Starts the nodes, with a store for tiered topics or with {@link Security} if asked. */
-    void start(boolean tiered, boolean secured) {
+    /** Starts the nodes with all that a plan needs. */
+    void start(Plan plan) {
         NodeSettings settings = NodeSettings.named("node")
                 .with("log.dirs", "volume1/ottla,volume2/ottla")
                 .with("offsets.topic.num.partitions", "6")
@@ -92,26 +94,56 @@ final class Stage implements AutoCloseable {
                 .with("leader.imbalance.check.interval.seconds", "3")
                 // The hosts of the network are no loopback addresses, which would raise a warning.
                 .with("ottla.insecure.accepted", "true")
-                .with("ottla.log.check.interval.ms", "20000")
                 .with("log.initial.task.delay.ms", "0")
                 .with("log.retention.check.interval.ms", "1000")
+                .with("log.cleaner.backoff.ms", "1000")
+                .with(plan.has(Loads.BALANCER) ? BalancerLoad.SETTINGS : Map.of())
                 .renamed(folder.getFileName() + "-node");
-        if (tiered) {
+        if (plan.needsStore()) {
             store = ifPossible(Act.Need.STORE, this::startStore);
             settings = withStore(settings);
         }
+        if (plan.has(Act.UPGRADE)) {
+            settings = settings.running(Version.THIRD_RELEASE);
+            lacks.put(Act.Need.RAISED_LEVEL, "the level is not raised yet");
+        }
+        if (Loads.ON_UNEQUAL_NODES.stream().anyMatch(plan::has)) {
+            lacks.put(Act.Need.EQUAL_NODES, "no node can run all loads alone");
+        }
         Security security = new Security(folder, sites);
+        if (plan.mixed() || !has(Act.Need.EQUAL_NODES)) {
+            makeUnequal(plan.secured() ? security.ofWorker() : Map.of());
+        }
         cluster = Optional.of(ClusterOfProcesses.start(
-                sites.subList(0, nodes.size()), secured ? security.secure(settings) : settings, this::settingsOf));
-        if (secured) {
-            lacks.put(Act.Need.PLAINTEXT, "the cluster is secured");
+                sites.subList(0, nodes.size()),
+                plan.secured() ? security.secure(settings) : settings,
+                this::settingsOf));
+        if (plan.secured()) {
             security.admitClients(cluster());
         }
     }
 
     private NodeSettings settingsOf(int node, NodeSettings same) {
-        NodeSettings own = (disks.isPresent() ? disk(node).under(same) : same).with("broker.rack", rack(node));
+        return forBuild(node, (disks.isPresent() ? disk(node).under(same) : same).with("broker.rack", rack(node)));
+    }
+
+    private NodeSettings forBuild(int node, NodeSettings same) {
+        NodeSettings own = same.version() == Version.TODAY ? same.with("ottla.log.check.interval.ms", "20000") : same;
         return unequal.map(nodes -> nodes.of(node, own)).orElse(own);
+    }
+
+    /** A node's settings for this build. */
+    NodeSettings upgraded(int node, NodeSettings same) {
+        return forBuild(node, same.running(Version.TODAY));
+    }
+
+    /** Gives a node this build for its next starts. */
+    void install(int node) {
+        cluster().node(node).reconfigure(upgraded(node, cluster().node(node).settings()));
+    }
+
+    void levelIsRaised() {
+        lacks.remove(Act.Need.RAISED_LEVEL);
     }
 
     private S3Server startStore() {

@@ -125,8 +125,7 @@ final class StoreActs {
     }
 
     private static String tier(OttlaProcess node, String words) {
-        return Ottla.run(("tier " + words + " --url http://" + node.addresses().http()).split(" ", -1))
-                .output();
+        return Ottla.through(node, ("tier " + words).split(" ", -1)).output();
     }
 
     private static void finish(Scene scene, String topic, int records) {

@@ -23,8 +23,7 @@ public record Health(int status, String body) {
 
     /** Asks the node at {@code host:port}, over a new connection. */
     static Health ask(String address, String endpoint) {
-        URI uri = URI.create(
-                (TlsPorts.settings(address).isEmpty() ? "http://" : "https://") + address + "/health/" + endpoint);
+        URI uri = URI.create(TlsPorts.url(address) + "/health/" + endpoint);
         try {
             HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
             if (connection instanceof HttpsURLConnection secured) {

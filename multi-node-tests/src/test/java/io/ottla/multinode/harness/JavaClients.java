@@ -106,6 +106,14 @@ public final class JavaClients {
         }
     }
 
+    /** The cluster's level. */
+    public static int level(Admin admin) {
+        return get(admin.describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .get("ottla.version")
+                .maxVersionLevel();
+    }
+
     /** What a client promised, once it is there; its failure is thrown as it was given. */
     public static <T> T get(Future<T> promise) {
         try {

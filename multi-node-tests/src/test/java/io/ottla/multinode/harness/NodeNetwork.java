@@ -32,8 +32,8 @@ public final class NodeNetwork implements AutoCloseable {
         DROPPED("drop"),
         /** All, and their sender is told that the host is unreachable. */
         REJECTED("ip protocol tcp reject with icmp type host-unreachable"),
-        /** Those of connections to the Kafka port, in silence. */
-        KAFKA_PORT("tcp dport " + Site.KAFKA_PORT + " drop"),
+        /** Those of connections to the Kafka port and the internal listener, in silence. */
+        KAFKA_PORT("tcp dport { " + Site.KAFKA_PORT + ", " + Site.INTERNAL_PORT + " } drop"),
         /** Those of connections to the port of {@code --akka}, in silence. */
         NODE_PORT("tcp dport " + Site.AKKA_PORT + " drop"),
         /** The answers of the object store, in silence. */

@@ -13,14 +13,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
-import org.apache.kafka.common.requests.ResponseHeader;
 
 /**
  * What one node says of the cluster. A client would go on to other nodes with its second question; this asks the one alone.
@@ -65,39 +67,48 @@ public record NodeView(Set<Integer> brokers, Set<String> topics, Map<TopicPartit
 
     /** Asks the node at {@code host:port}. */
     public static NodeView of(String address) {
-        int colon = address.lastIndexOf(':');
-        try (Socket socket = TlsPorts.unconnectedSocket(address)) {
-            socket.setSoTimeout(ANSWER_WITHIN_MS);
-            socket.connect(
-                    new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
-                    ANSWER_WITHIN_MS);
-            return ask(socket);
-        } catch (IOException e) {
-            throw new UncheckedIOException("no answer from " + address, e);
-        }
-    }
-
-    private static NodeView ask(Socket socket) throws IOException {
-        RequestHeader header = new RequestHeader(ApiKeys.METADATA, VERSION, "view", 1);
-        MetadataRequestData everything = new MetadataRequestData().setTopics(null);
-        ByteBuffer request = RequestUtils.serialize(
-                header.data(), header.headerVersion(), new MetadataRequest(everything, VERSION).data(), VERSION);
-        ByteBuffer frame = ByteBuffer.allocate(4 + request.remaining())
-                .putInt(request.remaining())
-                .put(request);
-        socket.getOutputStream().write(frame.array());
-        DataInputStream in = new DataInputStream(socket.getInputStream());
-        byte[] answer = new byte[in.readInt()];
-        in.readFully(answer);
-        ByteBuffer buffer = ByteBuffer.wrap(answer);
-        ResponseHeader.parse(buffer, ApiKeys.METADATA.responseHeaderVersion(VERSION));
-        MetadataResponse response = MetadataResponse.parse(new ByteBufferAccessor(buffer), VERSION);
+        MetadataRequest everything = new MetadataRequest(new MetadataRequestData().setTopics(null), VERSION);
+        MetadataResponse response = (MetadataResponse) ask(address, everything);
         return new NodeView(
                 response.data().brokers().stream()
                         .map(broker -> broker.nodeId())
                         .collect(Collectors.toSet()),
                 response.data().topics().stream().map(topic -> topic.name()).collect(Collectors.toSet()),
                 partitions(response));
+    }
+
+    /** What comes of a request that this node must pass on to the controller, and that changes nothing. */
+    public static Set<Errors> askController(String address) {
+        CreateTopicsRequestData trial =
+                new CreateTopicsRequestData().setValidateOnly(true).setTimeoutMs(ANSWER_WITHIN_MS / 4);
+        trial.topics()
+                .add(new CreatableTopic().setName("trial").setNumPartitions(1).setReplicationFactor((short) 1));
+        return ask(address, new CreateTopicsRequest(trial, (short) 5))
+                .errorCounts()
+                .keySet();
+    }
+
+    private static AbstractResponse ask(String address, AbstractRequest request) {
+        int colon = address.lastIndexOf(':');
+        RequestHeader header = new RequestHeader(request.apiKey(), request.version(), "view", 1);
+        ByteBuffer body = request.serializeWithHeader(header);
+        try (Socket socket = TlsPorts.unconnectedSocket(address)) {
+            socket.setSoTimeout(ANSWER_WITHIN_MS);
+            socket.connect(
+                    new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
+                    ANSWER_WITHIN_MS);
+            socket.getOutputStream()
+                    .write(ByteBuffer.allocate(4 + body.remaining())
+                            .putInt(body.remaining())
+                            .put(body)
+                            .array());
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            byte[] answer = new byte[in.readInt()];
+            in.readFully(answer);
+            return AbstractResponse.parseResponse(ByteBuffer.wrap(answer), header);
+        } catch (IOException e) {
+            throw new UncheckedIOException("no answer from " + address, e);
+        }
     }
 
     private static Map<TopicPartition, Replicas> partitions(MetadataResponse response) {

@@ -102,12 +102,21 @@ public final class OttlaProcess implements AutoCloseable {
 
     /** Resident memory in bytes: heap, direct buffers, everything. */
     public long residentBytes() {
+        return 1024 * status("VmRSS:");
+    }
+
+    /** How many threads it has. */
+    public long threads() {
+        return status("Threads:");
+    }
+
+    private long status(String figure) {
         return Folders.read(Path.of("/proc/" + pid() + "/status"))
                 .lines()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .mapToLong(line -> 1024 * Long.parseLong(line.replaceAll("\\D", "")))
+                .filter(line -> line.startsWith(figure))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("no memory figure for process " + pid()));
+                .orElseThrow(() -> new IllegalStateException("no " + figure + " for process " + pid()));
     }
 
     /** How many files, sockets and pipes it has open. */
@@ -244,7 +253,7 @@ public final class OttlaProcess implements AutoCloseable {
     /** Writes a thread dump beside the logs, and returns the folder of both. */
     public Path keepEvidence() {
         if (process.isAlive()) {
-            ThreadDump.write(pid(), dir.resolve("threads-" + starts + ".txt"));
+            Jcmd.dumpThreads(pid(), dir.resolve("threads-" + starts + ".txt"));
         }
         return dir;
     }

@@ -71,7 +71,7 @@ public final class PeerProcess {
     /** Writes a thread dump beside its logs, and returns the folder of both. */
     Path keepEvidence() {
         if (process.isAlive()) {
-            ThreadDump.write(process.pid(), dir.resolve("threads-" + starts + ".txt"));
+            Jcmd.dumpThreads(process.pid(), dir.resolve("threads-" + starts + ".txt"));
         }
         return dir;
     }

@@ -10,6 +10,9 @@ import java.util.List;
  * @param inside what is put before a command to run it there
  */
 public record Site(NodeAddresses addresses, String akka, List<String> inside) {
+    /** Secured nodes replicate over a port of their own. On a host of a {@link NodeNetwork} it may be this one. */
+    public static final int INTERNAL_PORT = 9094;
+
     static final int KAFKA_PORT = 9092;
     static final int AKKA_PORT = 2551;
     private static final int HTTP_PORT = 8080;

@@ -2,8 +2,8 @@ package io.ottla.multinode.harness;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.http.HttpClient;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -13,6 +13,7 @@ import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 /** The ports that require TLS. {@link JavaClients}, {@link NodeView} and {@link Health} look up their client settings here. */
 public final class TlsPorts {
     private static final Map<String, Map<String, String>> BY_ADDRESS = new ConcurrentHashMap<>();
+    private static final Map<Map<String, String>, HttpClient> HTTP_CLIENTS = new ConcurrentHashMap<>();
 
     private TlsPorts() {}
 
@@ -27,7 +28,8 @@ public final class TlsPorts {
         BY_ADDRESS.put(site.addresses().http(), settings);
     }
 
-    static Map<String, String> settings(String bootstrap) {
+    /** The client settings for the first of these addresses. */
+    public static Map<String, String> settings(String bootstrap) {
         return BY_ADDRESS.getOrDefault(bootstrap.split(",")[0], Map.of());
     }
 
@@ -35,9 +37,17 @@ public final class TlsPorts {
         return settings(address).isEmpty() ? new Socket() : sockets(address).createSocket();
     }
 
-    /** What a client of this port needs; empty for plaintext. */
-    public static Optional<SSLContext> of(String address) {
-        return settings(address).isEmpty() ? Optional.empty() : Optional.of(context(address));
+    /** The URL of an HTTP port, without a path. */
+    public static String url(String address) {
+        return (settings(address).isEmpty() ? "http://" : "https://") + address;
+    }
+
+    /** A client for an HTTP port. All ports with equal settings share it. */
+    public static HttpClient httpClient(String address) {
+        return HTTP_CLIENTS.computeIfAbsent(settings(address), settings -> {
+            HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+            return (settings.isEmpty() ? client : client.sslContext(context(address))).build();
+        });
     }
 
     static SSLSocketFactory sockets(String address) {

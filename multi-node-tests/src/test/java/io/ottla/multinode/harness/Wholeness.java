@@ -9,13 +9,17 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 
 /**
  * A cluster is whole when it lacks nothing. Every node sees all brokers, and every partition with a leader and all its replicas in
- * sync. Every node is ready without a warning. The journal has all its voters.
+ * sync. Every node is ready without a warning, and reaches the controller. The journal has all its voters.
  */
 public final class Wholeness {
+    /** A topic whose name ends so has two replicas, and every other has three. */
+    public static final String OF_TWO_REPLICAS = "-pairs";
+
     private static final int REPLICAS = 3;
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -41,6 +45,11 @@ public final class Wholeness {
                 checkView(number, cluster.seenBy(number), Set.copyOf(nodes));
                 checkHealth(number, cluster.node(number).readiness());
             }
+            for (int number : nodes) {
+                assertThat(NodeView.askController(cluster.node(number).bootstrap()))
+                        .as("the controller's answer through node %s", number)
+                        .containsOnly(Errors.NONE);
+            }
             checkVoters(cluster.node(nodes.get(0)).bootstrap(), nodes);
         } catch (UncheckedIOException | KafkaException e) {
             throw new AssertionError("a node does not answer: " + e, e);
@@ -53,7 +62,7 @@ public final class Wholeness {
             String seen = partition + " for node " + number + ": " + replicas;
             assertThat(replicas.assigned())
                     .as(seen)
-                    .hasSize(Math.min(REPLICAS, nodes.size()))
+                    .hasSize(Math.min(partition.topic().endsWith(OF_TWO_REPLICAS) ? 2 : REPLICAS, nodes.size()))
                     .isSubsetOf(nodes)
                     .isEqualTo(replicas.inSync())
                     .contains(replicas.leader());

@@ -218,10 +218,7 @@ class UpgradeIT {
 
         private int level() {
             try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
-                return JavaClients.get(admin.describeFeatures().featureMetadata())
-                        .finalizedFeatures()
-                        .get(LEVEL)
-                        .maxVersionLevel();
+                return JavaClients.level(admin);
             }
         }
 

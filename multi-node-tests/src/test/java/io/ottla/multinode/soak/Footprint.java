@@ -1,76 +1,88 @@
 package io.ottla.multinode.soak;
 
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.Jcmd;
 import io.ottla.multinode.harness.OttlaProcess;
-import java.util.ArrayList;
+import io.ottla.multinode.soak.Growth.Figure;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** What a node's process holds, from time to time: it may grow while it is new, and must be flat then. */
+/** One sample of what the nodes and the store hold. */
 final class Footprint {
-    private static final long MIB = 1L << 20;
+    private static final long KIB = 1 << 10;
+    private static final long MIB = 1 << 20;
+    private static final Pattern OBJECTS = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
+    private static final Pattern LIVE_BYTES = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
+    private static final Pattern DIRECT_BYTES =
+            Pattern.compile("(?m)^jvm_buffer_pool_used_bytes\\{pool=\"direct\"} (\\S+)");
 
-    /** A run too short to tell old from new says nothing. */
-    private static final int SAMPLES_MIN = 8;
+    private final Map<Figure, Long> figures = new LinkedHashMap<>();
+    private final Map<Figure, Long> objects = new LinkedHashMap<>();
 
-    private final OttlaProcess node;
-    private final List<Sample> samples = new ArrayList<>();
-
-    private record Sample(long residentBytes, long openFiles) {}
-
-    Footprint(OttlaProcess node) {
-        this.node = node;
+    Map<Figure, Long> figures() {
+        return figures;
     }
 
-    void sample() {
-        samples.add(new Sample(node.residentBytes(), node.openFiles()));
+    /** The live objects of each of Ottla's classes. They show a leak that is too small for the heap's figure. */
+    Map<Figure, Long> objects() {
+        return objects;
     }
 
-    /** What has grown between the second quarter of the samples and the last, by more than a process does that only breathes. */
-    List<String> growth() {
-        List<String> grown = new ArrayList<>();
-        if (samples.size() >= SAMPLES_MIN) {
-            long before = median(second(), Sample::residentBytes);
-            long after = median(last(), Sample::residentBytes);
-            if (after > before + before / 4 + 32 * MIB) {
-                grown.add("memory from " + before / MIB + " to " + after / MIB + " MiB");
-            }
-            long filesBefore = median(second(), Sample::openFiles);
-            long filesAfter = median(last(), Sample::openFiles);
-            if (filesAfter > filesBefore + filesBefore / 4 + 50) {
-                grown.add("open files from " + filesBefore + " to " + filesAfter);
-            }
+    /** Adds a node. Counting its live objects halts it for a moment. */
+    void add(String name, OttlaProcess node, String metrics) {
+        String histogram = Jcmd.run(node.pid(), "GC.class_histogram").out();
+        figures.put(new Figure(name + " heap", 2, MIB), find(LIVE_BYTES, histogram));
+        figures.put(new Figure(name + " direct memory", 5, 4 * MIB), find(DIRECT_BYTES, metrics));
+        figures.put(new Figure(name + " threads", 0, 10), node.threads());
+        figures.put(new Figure(name + " open files", 0, 30), node.openFiles());
+        figures.put(new Figure(name + " metric series", 0, 30), metrics.lines().count());
+        OBJECTS.matcher(histogram)
+                .results()
+                .filter(line -> line.group(2).startsWith("io.ottla."))
+                .forEach(line -> objects.merge(
+                        new Figure(name + " " + line.group(2), 10, 100), Long.valueOf(line.group(1)), Long::sum));
+        List<Path> files = Folders.files(node.data());
+        figures.put(new Figure(name + " files", 5, 30), (long) files.size());
+        files.stream()
+                .filter(file -> !file.startsWith(node.data().resolve("logs")))
+                .forEach(file -> figures.merge(
+                        new Figure(name + " bytes of " + owner(node.data().relativize(file)), 20, 64 * KIB),
+                        bytesOf(file),
+                        Long::sum));
+    }
+
+    void addStore(Path store) {
+        List<Path> files = Folders.files(store);
+        figures.put(new Figure("objects in the store", 10, 30), (long) files.size());
+        figures.put(
+                new Figure("bytes in the store", 10, 64 * KIB),
+                files.stream().mapToLong(Footprint::bytesOf).sum());
+    }
+
+    /** A service's topic, the users' topics, or a folder such as the journal's. */
+    private static String owner(Path file) {
+        if (!file.startsWith("data")) {
+            return file.getName(0).toString();
         }
-        return grown;
+        String folder = file.getName(1).toString();
+        return folder.startsWith("_") ? folder.replaceAll("-\\d+$", "") : "the users' topics";
     }
 
-    private List<Sample> second() {
-        return samples.subList(samples.size() / 4, samples.size() / 2);
+    /** An active segment's indexes have their full size from the start. */
+    private static long bytesOf(Path file) {
+        return file.toString().endsWith("index") ? 0 : file.toFile().length();
     }
 
-    private List<Sample> last() {
-        return samples.subList(samples.size() * 3 / 4, samples.size());
-    }
-
-    private static long median(List<Sample> of, ToLongFunction<Sample> figure) {
-        return of.stream()
-                .mapToLong(figure)
-                .sorted()
-                .skip(of.size() / 2)
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private String series(ToLongFunction<Sample> figure) {
-        return samples.stream()
-                .mapToLong(figure)
-                .mapToObj(String::valueOf)
-                .toList()
-                .toString();
-    }
-
-    @Override
-    public String toString() {
-        return "resident MiB " + series(sample -> sample.residentBytes() / MIB) + ", open files "
-                + series(Sample::openFiles);
+    private static long find(Pattern figure, String text) {
+        Matcher found = figure.matcher(text);
+        if (!found.find()) {
+            throw new AssertionError(
+                    "no " + figure + " in " + text.lines().limit(5).toList());
+        }
+        return (long) Double.parseDouble(found.group(1));
     }
 }

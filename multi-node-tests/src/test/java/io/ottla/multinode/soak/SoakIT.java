@@ -7,8 +7,11 @@ import io.ottla.multinode.harness.ClusterExtension;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.workload.Expiring;
+import io.ottla.multinode.workload.Upserts;
 import io.ottla.multinode.workload.Workload;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -42,7 +45,7 @@ class SoakIT {
 
     private final ClusterOfProcesses cluster = EXTENSION.cluster();
     private final Random random = new Random(SEED);
-    private final Footprint footprint = new Footprint(cluster.node(SPARED));
+    private final Growth growth = new Growth();
     private int rounds;
     private int faults;
     private long checked;
@@ -50,7 +53,7 @@ class SoakIT {
     @Test
     void everyHistoryIsCorrectAndMemoryAndOpenFilesStayFlat() {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
-        Upserts upserts = Upserts.start(cluster.bootstrap(), "soak-compacted");
+        Upserts upserts = new Upserts(cluster, "soak-compacted", cluster.bootstrap());
         Expiring expiring = Expiring.start(cluster.bootstrap(), "soak-expiring");
         assertThatCode(() -> {
                     do {
@@ -62,7 +65,7 @@ class SoakIT {
                 .as("seed %s", SEED)
                 .doesNotThrowAnyException();
         report(upserts, expiring);
-        assertThat(footprint.growth()).as(footprint.toString()).isEmpty();
+        assertThat(growth.grown()).isEmpty();
     }
 
     private void round() {
@@ -81,7 +84,7 @@ class SoakIT {
         try (Admin admin = JavaClients.admin(cluster.bootstrap())) {
             JavaClients.get(admin.deleteTopics(List.of(topic)).all());
         }
-        footprint.sample();
+        sample();
     }
 
     private void strike(Workload workload) {
@@ -100,12 +103,19 @@ class SoakIT {
             victim.restart();
         }
         faults++;
-        footprint.sample();
+        sample();
+    }
+
+    private void sample() {
+        OttlaProcess node = cluster.node(SPARED);
+        growth.add(Map.of(
+                new Growth.Figure("resident bytes", 25, 32 << 20), node.residentBytes(),
+                new Growth.Figure("open files", 25, 50), node.openFiles()));
     }
 
     private void report(Upserts upserts, Expiring expiring) {
         System.out.printf(
                 "soak: %d minutes, seed %d: %d rounds, %d faults, %d records checked; %s; %s; node %d: %s%n",
-                MINUTES, SEED, rounds, faults, checked, upserts, expiring, SPARED, footprint);
+                MINUTES, SEED, rounds, faults, checked, upserts, expiring, SPARED, growth);
     }
 }

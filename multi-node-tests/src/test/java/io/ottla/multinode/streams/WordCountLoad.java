@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
+import io.ottla.multinode.harness.TlsPorts;
 import io.ottla.multinode.workload.CommittedReader;
 import io.ottla.multinode.workload.Load;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
@@ -40,9 +42,7 @@ public final class WordCountLoad implements Load {
                     bootstrap, new NewTopic(name, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
         }
         Path dir = peers.folder(topic);
-        instance = peers.startOnOttlaStreams(
-                dir,
-                "WordCount.java",
+        Stream<String> own = Stream.of(
                 bootstrap,
                 dir.resolve("state").toString(),
                 topic,
@@ -51,6 +51,9 @@ public final class WordCountLoad implements Load {
                 "num.stream.threads=1",
                 "request.timeout.ms=5000",
                 "enable.transactional.statestores=true");
+        Stream<String> tls = TlsPorts.settings(bootstrap).entrySet().stream().map(Object::toString);
+        instance = peers.startOnOttlaStreams(
+                dir, "WordCount.java", Stream.concat(own, tls).toArray(String[]::new));
         Semaphore room = new Semaphore(UNCOUNTED_MAX);
         lines = LineWriter.start(bootstrap, topic, room, 1);
         reader = CommittedReader.start(bootstrap, counts, count -> {

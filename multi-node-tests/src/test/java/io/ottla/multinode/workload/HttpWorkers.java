@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,7 +21,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
-import javax.net.ssl.SSLContext;
 
 /** The calls of a queue's HTTP workers. Each goes to a random node, as through a load balancer. Thread-safe. */
 final class HttpWorkers {
@@ -30,7 +28,6 @@ final class HttpWorkers {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http;
-    private final String scheme;
     private final ClusterOfProcesses cluster;
     private final int nodes;
     private final String group;
@@ -38,11 +35,7 @@ final class HttpWorkers {
 
     /** The group has the topic's name. */
     HttpWorkers(ClusterOfProcesses cluster, String clusterId, String topic) {
-        Optional<SSLContext> tls = TlsPorts.of(cluster.node(1).addresses().http());
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT);
-        this.http = tls.map(client::sslContext).orElse(client).build();
-        this.scheme = tls.isPresent() ? "https://" : "http://";
+        this.http = TlsPorts.httpClient(cluster.node(1).addresses().http());
         this.cluster = cluster;
         this.nodes = cluster.nodes().size();
         this.group = "/v3/clusters/" + clusterId + "/share-groups/" + topic;
@@ -52,7 +45,7 @@ final class HttpWorkers {
     private HttpRequest.Builder to(String path) {
         int node = 1 + ThreadLocalRandom.current().nextInt(nodes);
         return HttpRequest.newBuilder(
-                        URI.create(scheme + cluster.node(node).addresses().http() + path))
+                        URI.create(TlsPorts.url(cluster.node(node).addresses().http()) + path))
                 .timeout(TIMEOUT);
     }
 

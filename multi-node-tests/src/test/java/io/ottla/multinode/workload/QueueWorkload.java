@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -45,6 +46,7 @@ public final class QueueWorkload implements Load {
     private static final int RETRY_EVERY = 13;
     private static final int ANSWERS_PER_STEP = 100;
     private static final int BACKLOG = 3_000;
+    private static final int LEVEL_OF_STORED_LEASES = 4;
 
     /** Unlucky jobs meet the sick workers several times, and a fault may lose an answer. */
     private static final int DELIVERY_LIMIT = 10;
@@ -56,7 +58,7 @@ public final class QueueWorkload implements Load {
     private final String topic;
     private final Admin admin;
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final List<Future<?>> running = new ArrayList<>();
+    private final List<Future<?>> running = new CopyOnWriteArrayList<>();
     private final Set<Long> written = ConcurrentHashMap.newKeySet();
     private final Set<Long> accepted = ConcurrentHashMap.newKeySet();
     private final Set<Long> answered = ConcurrentHashMap.newKeySet();
@@ -106,6 +108,14 @@ public final class QueueWorkload implements Load {
         running.add(threads.submit(this::write));
         IntStream.range(0, 2).forEach(worker -> running.add(threads.submit(this::work)));
         http = new HttpWorkers(cluster, JavaClients.get(admin.describeCluster().clusterId()), topic);
+        startHttpWorkers();
+    }
+
+    /** They begin once the cluster stores leases. */
+    private void startHttpWorkers() {
+        if (!longJobs.isEmpty() || JavaClients.level(admin) < LEVEL_OF_STORED_LEASES) {
+            return;
+        }
         running.add(repeat(this::workOverHttp));
         running.add(repeat(this::renewLongJobs));
         running.add(repeat(() -> http.lease(1, SHORT_LEASE).forEach(this::begin)));
@@ -249,6 +259,7 @@ public final class QueueWorkload implements Load {
                 violations.addAll(repeated);
             }
         }
+        startHttpWorkers();
         answeredBeforeFault = Set.copyOf(answered);
     }
 

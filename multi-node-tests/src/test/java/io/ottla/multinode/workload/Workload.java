@@ -37,7 +37,7 @@ public final class Workload implements Load {
     private final List<TopicPartition> partitions;
     private final HistoryRecorder history = new HistoryRecorder();
     private final List<SequencedWriter> writers;
-    private final TransactionalWriter transactions;
+    private final Optional<TransactionalWriter> transactions;
     private final Optional<ReplicaLogs> replicas;
     private final AssignedReader reader;
     private final GroupCommitter committer;
@@ -48,8 +48,14 @@ public final class Workload implements Load {
      *
      * @param bootstrap their {@code bootstrap.servers}
      * @param rate the most records a second of each idempotent writer; every record stays in memory until the end
+     * @param transactional whether one writer uses transactions
      */
-    public record Traffic(String bootstrap, int rate) {
+    public record Traffic(String bootstrap, int rate, boolean transactional) {
+        /** With transactions. */
+        public Traffic(String bootstrap, int rate) {
+            this(bootstrap, rate, true);
+        }
+
         private static Traffic usual(String bootstrap) {
             return new Traffic(bootstrap, SequencedWriter.USUAL_RATE);
         }
@@ -63,7 +69,9 @@ public final class Workload implements Load {
         this.writers = List.of(
                 SequencedWriter.start(bootstrap, "a", partitions, history, traffic.rate()),
                 SequencedWriter.start(bootstrap, "b", partitions, history, traffic.rate()));
-        this.transactions = TransactionalWriter.start(bootstrap, "t", partitions, history);
+        this.transactions = traffic.transactional()
+                ? Optional.of(TransactionalWriter.start(bootstrap, "t", partitions, history))
+                : Optional.empty();
         this.reader = AssignedReader.start(bootstrap, "reader", partitions, history);
         this.committer = GroupCommitter.start(bootstrap, GROUP, topic, history);
     }
@@ -153,7 +161,10 @@ public final class Workload implements Load {
     private void assertNoneHasGivenUp() {
         Stream.concat(
                         writers.stream().flatMap(writer -> writer.failures().stream()),
-                        Stream.of(transactions.failure(), reader.failure(), committer.failure())
+                        Stream.of(
+                                        transactions.flatMap(TransactionalWriter::failure),
+                                        reader.failure(),
+                                        committer.failure())
                                 .flatMap(Optional::stream))
                 .findFirst()
                 .ifPresent(thrown -> {
@@ -170,7 +181,8 @@ public final class Workload implements Load {
                     .forEach((partition, count) -> progress.put(
                             new Client(Work.RECORDS, "writer " + writer.name() + " of " + partition), count));
         }
-        progress.put(new Client(Work.TRANSACTIONS, "the transactions on " + topic), transactions.committed());
+        transactions.ifPresent(writer ->
+                progress.put(new Client(Work.TRANSACTIONS, "the transactions on " + topic), writer.committed()));
         progress.put(new Client(Work.READS, "the group's commits on " + topic), history.commits());
         partitions.forEach(partition ->
                 progress.put(new Client(Work.READS, "the reader of " + partition), reader.polled(partition)));
@@ -183,7 +195,10 @@ public final class Workload implements Load {
     }
 
     private Progress totals() {
-        return new Progress(history.acknowledged(), history.commits(), transactions.committed());
+        return new Progress(
+                history.acknowledged(),
+                history.commits(),
+                transactions.map(TransactionalWriter::committed).orElse(0L));
     }
 
     private record Progress(long acknowledged, long commits, long transactions) {
@@ -251,7 +266,9 @@ public final class Workload implements Load {
             awaitTrimmed();
         }
         writers.forEach(SequencedWriter::stop);
-        assertThat(transactions.stop()).as("failure of the transactions").isEmpty();
+        assertThat(transactions.flatMap(TransactionalWriter::stop))
+                .as("failure of the transactions")
+                .isEmpty();
         assertThat(committer.stop()).as("failure of the group's member").isEmpty();
         lookUpCommits();
         FinalLogs logs = FinalLogs.read(bootstrap, topic);
@@ -287,7 +304,7 @@ public final class Workload implements Load {
     @Override
     public void close() {
         writers.forEach(SequencedWriter::abandon);
-        transactions.abandon();
+        transactions.ifPresent(TransactionalWriter::abandon);
         reader.abandon();
         committer.abandon();
     }

@@ -1,6 +1,7 @@
-package io.ottla.multinode.soak;
+package io.ottla.multinode.workload;
 
 import io.ottla.multinode.harness.JavaClients;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** An idempotent producer that sends numbered records to one partition at a steady pace through all faults, and gives none up. */
-final class Load {
+final class SteadyWriter {
     private static final int RECORDS_PER_TICK = 20;
     private static final int TICK_MS = 20;
     private static final int IN_FLIGHT_MAX = 500;
@@ -35,21 +36,22 @@ final class Load {
         void acknowledged(long number, long offset);
     }
 
-    private Load(String bootstrap, Source source) {
+    private SteadyWriter(String bootstrap, Source source) {
         this.producer = JavaClients.producer(
-                bootstrap, Map.of("acks", "all", "delivery.timeout.ms", 300_000, "reconnect.backoff.max.ms", 200));
+                bootstrap,
+                Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 300_000, "reconnect.backoff.max.ms", 200));
         this.source = source;
     }
 
     /** Makes the topic, of one partition with three copies, and begins. */
-    static Load start(String bootstrap, String topic, Map<String, String> configs, Source source) {
+    static SteadyWriter start(String bootstrap, String topic, Map<String, String> configs, Source source) {
         try (Admin admin = JavaClients.admin(bootstrap)) {
             NewTopic wanted = new NewTopic(topic, Optional.of(1), Optional.of((short) 3)).configs(configs);
             JavaClients.get(admin.createTopics(List.of(wanted)).all());
         }
-        Load load = new Load(bootstrap, source);
-        load.ticks.scheduleWithFixedDelay(load::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
-        return load;
+        SteadyWriter writer = new SteadyWriter(bootstrap, source);
+        writer.ticks.scheduleWithFixedDelay(writer::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        return writer;
     }
 
     private void tick() {
@@ -96,9 +98,19 @@ final class Load {
             throw new IllegalStateException("interrupted while a writer stops", e);
         }
         producer.close();
+        assertNoFailure();
+        return next;
+    }
+
+    void assertNoFailure() {
         if (!failures.isEmpty()) {
             throw new AssertionError("records were refused", failures.peek());
         }
-        return next;
+    }
+
+    /** Ends it without waiting. */
+    void abandon() {
+        ticks.shutdownNow();
+        producer.close(Duration.ZERO);
     }
 }

@@ -1,4 +1,4 @@
-package io.ottla.multinode.soak;
+package io.ottla.multinode.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** A topic that keeps its last two MiB: its oldest records go, and those that are left are all there and in order. */
-final class Expiring implements Load.Source {
+public final class Expiring implements SteadyWriter.Source {
     private static final long KEPT_BYTES = 2 << 20;
     private static final int SEGMENT_BYTES = 256 << 10;
     private static final int VALUE_BYTES = 400;
@@ -28,16 +28,17 @@ final class Expiring implements Load.Source {
     private final String topic;
     private final AtomicLong start = new AtomicLong();
     private final AtomicLong sent = new AtomicLong();
-    private Load load;
+    private SteadyWriter writer;
 
     private Expiring(String bootstrap, String topic) {
         this.bootstrap = bootstrap;
         this.topic = topic;
     }
 
-    static Expiring start(String bootstrap, String topic) {
+    /** Creates the topic, and begins. */
+    public static Expiring start(String bootstrap, String topic) {
         Expiring expiring = new Expiring(bootstrap, topic);
-        expiring.load = Load.start(bootstrap, topic, CONFIGS, expiring);
+        expiring.writer = SteadyWriter.start(bootstrap, topic, CONFIGS, expiring);
         return expiring;
     }
 
@@ -54,8 +55,8 @@ final class Expiring implements Load.Source {
     }
 
     /** Ends the writing and looks at what is left. */
-    void finish() {
-        sent.set(load.finish());
+    public void finish() {
+        sent.set(writer.finish());
         List<ConsumerRecord<String, String>> records = JavaClients.readAll(bootstrap, topic);
         start.set(records.get(0).offset());
         for (int i = 0; i < records.size(); i++) {
