@@ -7,6 +7,7 @@ import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,9 +82,10 @@ public final class Moves {
         alter(wanted, "started");
     }
 
-    /** Keeps the balancer off those of these partitions that stand still and are whole. Without numbers, all of the topic count. */
-    public void pin(String topic, List<Integer> numbers) {
-        Set<TopicPartition> moving = reassignments().keySet();
+    /** Keeps the balancer off those of these partitions that are whole and that no move concerns. Without numbers, all of the topic count. */
+    public void pin(String topic, List<Integer> numbers, List<Move> plan) {
+        Set<TopicPartition> moving = new HashSet<>(reassignments().keySet());
+        plan.forEach(move -> moving.add(move.name()));
         Map<TopicPartition, Optional<NewPartitionReassignment>> staying = new HashMap<>();
         for (TopicPartitionInfo partition : Partitions.of(admin, topic, numbers)) {
             TopicPartition name = new TopicPartition(topic, partition.partition());

@@ -107,7 +107,7 @@ final class PartitionMoveCommand implements Callable<Integer> {
         planned.warnings().forEach(console.err()::println);
         if (execute) {
             // The balancer would take the partitions that are on these nodes already.
-            moves.pin(topic, numbers.list);
+            moves.pin(topic, numbers.list, plan);
         }
         if (plan.isEmpty()) {
             return "the replicas are there already";
