@@ -19,7 +19,7 @@ enum Loads {
     /** The same without transactions. */
     PLAIN((stage, topic) ->
             Workload.replicated(stage.cluster(), topic, stage.nodes().size(), traffic(stage, false))),
-    COMPACTED((stage, topic) -> new Upserts(stage.cluster(), topic, stage.bootstrap())),
+    COMPACTED((stage, topic) -> new Upserts(stage.cluster(), topic, traffic(stage, false))),
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap())),

@@ -53,7 +53,7 @@ class SoakIT {
     @Test
     void everyHistoryIsCorrectAndMemoryAndOpenFilesStayFlat() {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
-        Upserts upserts = new Upserts(cluster, "soak-compacted", cluster.bootstrap());
+        Upserts upserts = new Upserts(cluster, "soak-compacted", new Workload.Traffic(cluster.bootstrap(), 1_000));
         Expiring expiring = Expiring.start(cluster.bootstrap(), "soak-expiring");
         assertThatCode(() -> {
                     do {

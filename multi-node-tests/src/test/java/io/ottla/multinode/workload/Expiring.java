@@ -38,7 +38,7 @@ public final class Expiring implements SteadyWriter.Source {
     /** Creates the topic, and begins. */
     public static Expiring start(String bootstrap, String topic) {
         Expiring expiring = new Expiring(bootstrap, topic);
-        expiring.writer = SteadyWriter.start(bootstrap, topic, CONFIGS, expiring);
+        expiring.writer = SteadyWriter.start(new Workload.Traffic(bootstrap, 1_000), topic, CONFIGS, expiring);
         return expiring;
     }
 

@@ -18,12 +18,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** An idempotent producer that sends numbered records to one partition at a steady pace through all faults, and gives none up. */
 final class SteadyWriter {
-    private static final int RECORDS_PER_TICK = 20;
     private static final int TICK_MS = 20;
     private static final int IN_FLIGHT_MAX = 500;
 
     private final Producer<String, String> producer;
     private final Source source;
+    private final int recordsPerTick;
     private final Semaphore inFlight = new Semaphore(IN_FLIGHT_MAX);
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
@@ -36,27 +36,28 @@ final class SteadyWriter {
         void acknowledged(long number, long offset);
     }
 
-    private SteadyWriter(String bootstrap, Source source) {
+    private SteadyWriter(Workload.Traffic traffic, Source source) {
+        this.recordsPerTick = traffic.rate() * TICK_MS / 1_000;
         this.producer = JavaClients.producer(
-                bootstrap,
+                traffic.bootstrap(),
                 Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 300_000, "reconnect.backoff.max.ms", 200));
         this.source = source;
     }
 
     /** Makes the topic, of one partition with three copies, and begins. */
-    static SteadyWriter start(String bootstrap, String topic, Map<String, String> configs, Source source) {
-        try (Admin admin = JavaClients.admin(bootstrap)) {
+    static SteadyWriter start(Workload.Traffic traffic, String topic, Map<String, String> configs, Source source) {
+        try (Admin admin = JavaClients.admin(traffic.bootstrap())) {
             NewTopic wanted = new NewTopic(topic, Optional.of(1), Optional.of((short) 3)).configs(configs);
             JavaClients.get(admin.createTopics(List.of(wanted)).all());
         }
-        SteadyWriter writer = new SteadyWriter(bootstrap, source);
+        SteadyWriter writer = new SteadyWriter(traffic, source);
         writer.ticks.scheduleWithFixedDelay(writer::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
         return writer;
     }
 
     private void tick() {
         try {
-            for (int i = 0; i < RECORDS_PER_TICK; i++) {
+            for (int i = 0; i < recordsPerTick; i++) {
                 inFlight.acquire();
                 send(next++);
             }

@@ -41,11 +41,11 @@ public final class Upserts implements Load, SteadyWriter.Source {
     private final AtomicLong acknowledged = new AtomicLong();
     private final SteadyWriter writer;
 
-    /** Creates the topic, and starts a writer with these {@code bootstrap.servers}. */
-    public Upserts(ClusterOfProcesses cluster, String topic, String bootstrap) {
+    /** Creates the topic, and starts the writer. */
+    public Upserts(ClusterOfProcesses cluster, String topic, Workload.Traffic traffic) {
         this.cluster = cluster;
         this.topic = topic;
-        writer = SteadyWriter.start(bootstrap, topic, CONFIGS, this);
+        writer = SteadyWriter.start(traffic, topic, CONFIGS, this);
     }
 
     @Override
