@@ -97,7 +97,6 @@ public final class MemberService implements AutoCloseable {
             throw HttpError.of(
                     403, "Pages of other sites may not read for a consumer; add the site to ottla.http.cors.origins");
         }
-        call.rights().require(AclOperation.READ, AclResource.group(id.group()));
         if (call.exchange().isHead()) {
             return locate(call, id).thenApply(found -> Json.empty(200));
         }
@@ -107,6 +106,8 @@ public final class MemberService implements AutoCloseable {
         Receipt receipt = receipts.of(call, id);
         long arrivedNanos = System.nanoTime();
         Supplier<CompletionStage<HttpResponse>> here = () -> members.execute(id, true, client -> {
+            // Only the member's creator gets here. Others must not learn that it exists.
+            call.rights().require(AclOperation.READ, AclResource.group(id.group()));
             if (call.isAbandoned(arrivedNanos)) {
                 throw HttpError.of(503, "The client left while the read waited for the member");
             }
