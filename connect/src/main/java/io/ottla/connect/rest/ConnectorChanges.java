@@ -83,7 +83,7 @@ final class ConnectorChanges {
     }
 
     static HttpResponse delete(Request request) {
-        request.change(connector -> ConfigRecords.delete(connector.name()));
+        request.change(ConfigRecords::delete);
         request.internalTopics().resetTopics(request.name());
         return Responses.empty(204);
     }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Turns changes into records of Kafka Connect's config topic. Each list is written in one transaction. */
 public final class ConfigRecords {
@@ -51,9 +53,17 @@ public final class ConfigRecords {
         return List.copyOf(entries);
     }
 
-    /** Deletes a connector. The empty commit keeps its tasks from reappearing when the tombstone is compacted. */
-    public static List<Entry> delete(String name) {
-        return List.of(commit(name, 0), Entry.tombstone(Unit.of(name).key()), Entry.tombstone(TARGET + name));
+    /**
+     * Deletes a connector and its tasks, whose records repeat its passwords. The count of its transactional producers stays, so that the
+     * next connector of this name fences them.
+     */
+    public static List<Entry> delete(StoredConnector connector) {
+        String name = connector.name();
+        return Stream.concat(
+                        Stream.of(Unit.of(name).key(), TARGET + name, COMMIT + name),
+                        IntStream.range(0, connector.taskKeys()).mapToObj(task -> new Unit(name, task).key()))
+                .map(Entry::tombstone)
+                .toList();
     }
 
     /** Pauses, resumes or stops a connector. */

@@ -17,6 +17,7 @@ public final class ConfigState {
     private final Map<String, Map<Integer, Map<String, String>>> uncommitted = new HashMap<>();
     private final Map<String, StoredConnector.Tasks> tasks = new HashMap<>();
     private final Map<String, StoredConnector.Fencing> fencings = new HashMap<>();
+    private final Map<String, Integer> taskKeys = new HashMap<>();
 
     private record Versioned(long version, Map<String, String> config) {}
 
@@ -53,7 +54,8 @@ public final class ConfigState {
                         stored.version(),
                         targets.getOrDefault(name, Target.STARTED),
                         tasks.getOrDefault(name, StoredConnector.Tasks.NONE),
-                        fencings.getOrDefault(name, StoredConnector.Fencing.NONE)));
+                        fencings.getOrDefault(name, StoredConnector.Fencing.NONE),
+                        taskKeys.getOrDefault(name, 0)));
     }
 
     /** All connectors, sorted by name. */
@@ -80,6 +82,7 @@ public final class ConfigState {
             uncommitted
                     .computeIfAbsent(unit.connector(), name -> new HashMap<>())
                     .put(unit.task(), config);
+            taskKeys.merge(unit.connector(), unit.task() + 1, Math::max);
         } else if (configs.put(unit.connector(), new Versioned(offset, config)) == null) {
             // Compaction can leave a commit in front of the only remaining record of its connector.
             tasks.computeIfPresent(
@@ -105,5 +108,6 @@ public final class ConfigState {
         configs.remove(name);
         tasks.remove(name);
         uncommitted.remove(name);
+        taskKeys.remove(name);
     }
 }

@@ -11,9 +11,16 @@ import java.util.stream.Stream;
  *
  * @param version the offset of its configuration
  * @param fencing how many transactional producers may exist, and since which offset (KIP-618)
+ * @param taskKeys how many tasks have a record, also from earlier generations
  */
 public record StoredConnector(
-        String name, Map<String, String> config, long version, Target target, Tasks tasks, Fencing fencing) {
+        String name,
+        Map<String, String> config,
+        long version,
+        Target target,
+        Tasks tasks,
+        Fencing fencing,
+        int taskKeys) {
     /** The setting with the time without progress after which the connector's units are stalled. */
     public static final String STALL_MS = "ottla.stall.ms";
 

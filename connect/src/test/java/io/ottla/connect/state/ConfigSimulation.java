@@ -37,13 +37,24 @@ class ConfigSimulation {
                     .filter(at -> log.get(at).value() != null)
                     .forEach(at -> late.apply(at, log.get(at)));
             assertThat(summary(late)).as("seed %d", seed).isEqualTo(summary(live));
+
+            late.connector(NAME)
+                    .map(ConfigRecords::delete)
+                    .orElse(List.of())
+                    .forEach(entry -> latest.remove(entry.key()));
+            assertThat(latest.values().stream()
+                            .map(log::get)
+                            .filter(entry -> entry.value() != null)
+                            .map(Entry::key))
+                    .as("the records of a deleted connector, seed %d", seed)
+                    .isSubsetOf(ConfigRecords.FENCING + NAME);
         }
     }
 
     private static List<Entry> change(StoredConnector now, Random random) {
         Map<String, String> config = Map.of("k", "v" + random.nextInt(3));
         return switch (random.nextInt(6)) {
-            case 0 -> ConfigRecords.delete(NAME);
+            case 0 -> ConfigRecords.delete(now);
             case 1 -> ConfigRecords.update(NAME, config);
             case 2 -> ConfigRecords.target(NAME, Target.values()[random.nextInt(3)]);
             case 3 -> ConfigRecords.fenced(now, now.tasks().version());

@@ -60,6 +60,7 @@ class GenerationGateTest {
                 0,
                 Target.STARTED,
                 new StoredConnector.Tasks(generation, Map.of(), List.of(Map.of(), Map.of())),
-                StoredConnector.Fencing.NONE));
+                StoredConnector.Fencing.NONE,
+                2));
     }
 }
