@@ -79,7 +79,7 @@ final class TierNode implements AutoCloseable {
                 new Round.Tools(Sizes.DEFAULT, job -> lanes.execute(Lane.PIECES, job), random::nextLong));
         Runnable alongside = () -> {
             lanes.resize();
-            reader.tend();
+            reader.tend(node.node().metadata().image().tiers());
             indexes.expire(Uptime.ms(), settings.get().getLong("remote.log.index.file.cache.ttl.ms"));
         };
         ActorSystem<?> system = node.node().system();

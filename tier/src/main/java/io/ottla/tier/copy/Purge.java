@@ -7,9 +7,12 @@ import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import io.ottla.tier.store.StoredObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Purge {
     private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
     private static final int KEYS_AT_ONCE = 50_000;
+    private static final String MARKER = "deleted at ";
 
     private final ObjectStore store;
 
@@ -33,10 +37,10 @@ public final class Purge {
     }
 
     /** Marks the folders of a topic whose deletion is committed, and deletes what it owns in them. Returns the bytes deleted. */
-    public long ofTopic(List<String> folders) throws IOException {
+    public long ofTopic(List<String> folders, Instant now) throws IOException {
         for (String folder : folders) {
             if (!holdsAnotherManifest(folder)) {
-                store.put(Keys.deleted(folder), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
+                mark(folder, now);
             }
         }
         long bytes = 0;
@@ -46,32 +50,68 @@ public final class Purge {
         return bytes;
     }
 
+    private void mark(String folder, Instant now) throws IOException {
+        store.put(Keys.deleted(folder), Content.of((MARKER + now + "\n").getBytes(StandardCharsets.UTF_8)));
+    }
+
     /**
-     * Deletes what rounds have put after their topic's deletion. Folders without the marker stay. Returns the bytes deleted.
+     * Deletes what rounds have put after their topic's deletion, and the old markers of empty folders. Folders without the marker stay.
+     * Returns the bytes deleted.
      *
      * @param known whether the metadata has a topic or its tombstone; asked after the listing
+     * @param keepMs how long a marker stays; negative for ever
      */
-    public long ofLateWrites(Keys keys, Predicate<Uuid> known) throws IOException {
+    public long ofLateWrites(Keys keys, Predicate<Uuid> known, Instant now, long keepMs) throws IOException {
         long bytes = 0;
         for (String name : store.folders(keys.clusterId())) {
             Optional<String> folder = Keys.topicId(name).filter(known.negate()).map(keys::topic);
-            if (folder.isPresent() && isMarked(store, folder.get())) {
-                bytes += empty(folder.get());
+            Optional<String> marker = folder.isPresent() ? marker(store, folder.get()) : Optional.empty();
+            if (marker.isEmpty()) {
+                continue;
+            }
+            bytes += empty(folder.get());
+            Optional<Instant> marked = timeOf(marker.get());
+            if (marked.isEmpty()) {
+                mark(folder.get(), now);
+            } else if (keepMs >= 0
+                    && marked.get().until(now, ChronoUnit.MILLIS) >= keepMs
+                    && holdsOneObject(folder.get())) {
+                store.delete(Keys.deleted(folder.get()));
             }
         }
         return bytes;
     }
 
+    /** Empty for the marker of version 0.2.0, which has no time. */
+    private static Optional<Instant> timeOf(String marker) {
+        try {
+            return Optional.of(Instant.parse(marker.replace(MARKER, "").strip()));
+        } catch (DateTimeParseException noTime) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean holdsOneObject(String folder) throws IOException {
+        LongAdder objects = new LongAdder();
+        store.list(folder, object -> objects.increment());
+        return objects.sum() == 1;
+    }
+
     /** Whether a topic's folder has the marker of its deletion. */
     public static boolean isMarked(ObjectStore store, String topicFolder) throws IOException {
+        return marker(store, topicFolder).isPresent();
+    }
+
+    private static Optional<String> marker(ObjectStore store, String topicFolder) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
-            store.get(Keys.deleted(topicFolder), OutputStream.nullOutputStream());
-            return true;
+            store.get(Keys.deleted(topicFolder), text);
+            return Optional.of(text.toString(StandardCharsets.UTF_8));
         } catch (StoreException failure) {
             if (failure.kind() != StoreException.Kind.MISSING) {
                 throw failure;
             }
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -3,6 +3,7 @@ package io.ottla.tier.read;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.time.Backoff;
 import io.ottla.storage.DetachedSegment;
 import io.ottla.storage.LogSlice;
@@ -369,10 +370,29 @@ public final class TierCache {
         }
     }
 
-    /** Forgets the demands that nobody repeats, and admits loads for which ranges have aged enough. To be called about once a second. */
-    public void tend() {
+    /**
+     * Gives up deleted records, forgets the demands that nobody repeats, and admits loads for which ranges have aged enough. To be called
+     * about once a second.
+     */
+    void tend(TiersImage tiers) {
         relieveDisk();
+        dropDeleted(tiers);
         tendDemands();
+    }
+
+    private synchronized void dropDeleted(TiersImage tiers) {
+        long nowMs = context.uptimeMs();
+        List<Range> deleted = new ArrayList<>();
+        partitions.forEach((name, partition) -> {
+            TierPointer pointer = tiers.topic(name.partition().topicId())
+                    .pointer(name.partition().partition());
+            boolean isStored = pointer.manifest().isPresent() && pointer.history() == name.history();
+            partition.ranges.values().stream()
+                    .takeWhile(range -> !isStored || range.chunks.nextOffset() <= pointer.start())
+                    .filter(range -> space.dropIfSpent(range, nowMs))
+                    .forEach(deleted::add);
+        });
+        carryOut(new Turn<>(List.of(), deleted));
     }
 
     private synchronized void tendDemands() {

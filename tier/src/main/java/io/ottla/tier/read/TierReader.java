@@ -3,6 +3,7 @@ package io.ottla.tier.read;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
@@ -99,8 +100,8 @@ public final class TierReader {
     }
 
     /** To be called about once a second. */
-    public void tend() {
-        cache.tend();
+    public void tend(TiersImage tiers) {
+        cache.tend(tiers);
         failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.PATIENCE_MS);
     }
 

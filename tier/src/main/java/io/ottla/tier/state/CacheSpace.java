@@ -137,4 +137,14 @@ public final class CacheSpace<R> {
         victims.keySet().forEach(this::release);
         return List.copyOf(victims.keySet());
     }
+
+    /** Gives up a range if it has been read or has waited too long for it. Returns whether it did. */
+    public boolean dropIfSpent(R range, long nowMs) {
+        Held one = held.get(range);
+        boolean spent = one != null && isSpent(one, nowMs);
+        if (spent) {
+            release(range);
+        }
+        return spent;
+    }
 }

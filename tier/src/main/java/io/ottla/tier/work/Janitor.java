@@ -9,6 +9,7 @@ import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -159,10 +160,11 @@ final class Janitor {
     private void purge(Uuid topicId, Tombstone tombstone) {
         TopicPurge purge = new TopicPurge(shared.binding().keys().topic(topicId), tombstone);
         boolean waited = doubted.contains(topicId);
+        Instant now = Instant.ofEpochMilli(host.wallMs());
         AtomicBoolean ended = new AtomicBoolean();
         run(
                 indexes -> {
-                    OptionalLong bytes = purge.run(indexes, waited);
+                    OptionalLong bytes = purge.run(indexes, waited, now);
                     ended.set(bytes.isPresent());
                     return bytes.orElse(0);
                 },
@@ -191,9 +193,11 @@ final class Janitor {
         sweepingLateWrites = true;
         Predicate<Uuid> known = topicId -> host.image().topics().topic(topicId).isPresent()
                 || host.image().tiers().tombstones().containsKey(topicId);
+        Instant now = Instant.ofEpochMilli(host.wallMs());
+        long keepMs = host.settings().getLong("ottla.unclaimed.logs.retention.ms");
         run(
                 indexes ->
-                        new Purge(indexes.store()).ofLateWrites(shared.binding().keys(), known),
+                        new Purge(indexes.store()).ofLateWrites(shared.binding().keys(), known, now, keepMs),
                 () -> sweepingLateWrites = false,
                 () -> {
                     sweepingLateWrites = false;

@@ -2,7 +2,9 @@ package io.ottla.tier.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.storage.BatchRange;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
@@ -51,6 +53,7 @@ class TierReaderTest implements ReadContext {
     private final InMemoryDisk disk = new InMemoryDisk();
     private TierReader reader;
     private RemoteLog log;
+    private TierPointer pointer;
     private int gets;
     private int waves;
     private boolean storeIsDown;
@@ -78,7 +81,7 @@ class TierReaderTest implements ReadContext {
                 new Manifest(new TopicFacts("t", 1, 1, Map.of()), 0, 0, entries, List.of(), List.of(), all, List.of());
         String key = Keys.manifest(FOLDER, new Stamp(1, 0, 0));
         objects.put(key, TierCodec.encode(manifest));
-        TierPointer pointer = indexes(Priority.READ).catalog(key).pointer();
+        pointer = indexes(Priority.READ).catalog(key).pointer();
         reader = new TierReader(this, indexes, new CacheFolder(disk, Path.of("/cache"), cacheBytes));
         log = reader.records(ID, pointer);
         gets = 0;
@@ -176,9 +179,30 @@ class TierReaderTest implements ReadContext {
             assertThat(disk.usableBytes(Path.of("/cache"))).isGreaterThanOrEqualTo(reserve / 2);
         }
         settle();
-        reader.tend();
+        reader.tend(tiers(pointer));
 
         assertThat(reader.cache().usage().bytes()).isZero();
+    }
+
+    @Test
+    void theCacheGivesUpExpiredRecordsAndThoseOfADeletedTopic() throws IOException {
+        store(10, 100_000, 1 << 30);
+        read(0, 10, 10);
+        reader.tend(tiers(pointer));
+        settle();
+        assertThat(disk.usedBytes() / 100_000).isEqualTo(10);
+
+        reader.tend(tiers(pointer.advancedTo(4)));
+        settle();
+        assertThat(disk.usedBytes() / 100_000).isEqualTo(6);
+
+        reader.tend(TiersImage.EMPTY);
+        settle();
+        assertThat(disk.usedBytes() / 100_000).isZero();
+    }
+
+    private static TiersImage tiers(TierPointer pointer) {
+        return TiersImage.EMPTY.after(List.of(new TierEvent.PointerMoved(ID.topicId(), ID.partition(), pointer)));
     }
 
     @Test

@@ -35,7 +35,7 @@ final class NodeReads implements ReadContext {
     }
 
     void tend() {
-        reader.tend();
+        reader.tend(process.image().tiers());
         long bytes = Math.max(reader.cache().usage().bytes(), disk.usedBytes());
         world.check(bytes <= process.cluster.shape.cacheBytes(), T11_ALL_PROGRESSES, "the cache holds {} bytes", bytes);
         if (world.breaks(BrokenRule.THE_CACHE_HOLDS_UNVERIFIED_BYTES)) {
