@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 final class CallerEndpoints implements AutoCloseable {
     private static final int MAX_ACTIVE_USERS = 100;
     private static final int MAX_TABLES = 256;
-    private static final Duration EXPIRY_CHECK = Duration.ofMinutes(1);
+    private static final Duration EXPIRY_CHECK = Duration.ofSeconds(15);
 
     private final KafkaClients proxy;
     private final BiFunction<KafkaClients, Rights, List<Endpoint>> table;
@@ -46,7 +46,11 @@ final class CallerEndpoints implements AutoCloseable {
                 .scheduleWithFixedDelay(
                         EXPIRY_CHECK,
                         EXPIRY_CHECK,
-                        () -> pool.expire(nowMs(), buffers.isFull()),
+                        () -> pool.expire(
+                                nowMs(),
+                                buffers.isFull()
+                                        ? 0
+                                        : proxy.settings().instanceTimeout().toMillis()),
                         system.executionContext());
     }
 

@@ -9,7 +9,6 @@ import java.util.function.Function;
 /** A bounded pool of clients by principal. A new principal displaces the one that has been idle longest. Thread-safe. */
 final class ClientPool<T> {
     static final long MIN_IDLE_MS = 5_000;
-    static final long MAX_IDLE_MS = 300_000;
 
     private final int capacity;
     private final Function<String, T> open;
@@ -37,11 +36,11 @@ final class ClientPool<T> {
         return clients;
     }
 
-    /** Closes idle clients. With {@code early}, a few seconds count as idle. */
-    synchronized void expire(long nowMs, boolean early) {
+    /** Closes the clients that have been idle for so long, and for a few seconds at least. */
+    synchronized void expire(long nowMs, long idleMs) {
         boolean closed = true;
         while (closed && !byLastUse.isEmpty()) {
-            closed = closeEldest(nowMs - (early ? MIN_IDLE_MS : MAX_IDLE_MS));
+            closed = closeEldest(nowMs - Math.max(MIN_IDLE_MS, idleMs));
         }
     }
 

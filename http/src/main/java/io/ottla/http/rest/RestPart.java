@@ -57,7 +57,7 @@ public final class RestPart implements Part {
                             RestSettingsBuilder.INSTANCE_TIMEOUT_MS,
                             Range.between(1_000, 86_400_000),
                             MEDIUM,
-                            "An instance that is unused for this long is deleted. Use the same value on all"
+                            "An instance that is unused for this long is deleted, and a caller's Kafka clients are closed. Use the same value on all"
                                     + " nodes.")
                     .define(
                             "consumer.heap.percent",

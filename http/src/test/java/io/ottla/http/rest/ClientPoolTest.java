@@ -25,7 +25,8 @@ class ClientPoolTest {
     void idleClientsExpire() {
         pool.get("a", 0);
         pool.get("b", 1);
-        pool.expire(ClientPool.MAX_IDLE_MS, false);
+        pool.expire(ClientPool.MIN_IDLE_MS - 1, 0);
+        pool.expire(300_000, 300_000);
         assertThat(closed).containsExactly("a");
     }
 }

@@ -49,6 +49,7 @@ final class Footprint {
         figures.put(new Figure(name + " files", 5, 30), (long) files.size());
         files.stream()
                 .filter(file -> !file.startsWith(node.data().resolve("logs")))
+                .filter(file -> !isWithinItsRing(file))
                 .forEach(file -> figures.merge(
                         new Figure(name + " bytes of " + owner(node.data().relativize(file)), 20, 64 * KIB),
                         bytesOf(file),
@@ -61,6 +62,11 @@ final class Footprint {
         figures.put(
                 new Figure("bytes in the store", 10, 64 * KIB),
                 files.stream().mapToLong(Footprint::bytesOf).sum());
+    }
+
+    /** A file of the write-ahead log is overwritten after 32 MiB, which a run may not reach. */
+    private static boolean isWithinItsRing(Path file) {
+        return file.getFileName().toString().matches("write-ahead-[01]") && bytesOf(file) <= 33 * MIB;
     }
 
     /** A service's topic, the users' topics, or a folder such as the journal's. */

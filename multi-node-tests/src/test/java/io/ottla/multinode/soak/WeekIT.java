@@ -48,6 +48,7 @@ class WeekIT {
             entry("log.cleaner.backoff.ms", "1000"),
             entry("log.cleaner.delete.retention.ms", "10000"),
             entry("ottla.log.check.interval.ms", "60000"),
+            entry("ottla.unclaimed.logs.retention.ms", "20000"),
             entry("ottla.tier.roll.ms", "2000"),
             entry("ottla.tier.state.interval.ms", "5000"),
             entry("offsets.retention.minutes", "1"),
@@ -98,7 +99,9 @@ class WeekIT {
     private ClusterOfProcesses start() {
         NodeSettings settings = NodeSettings.named("week-node")
                 .with(SHORT_TIMES)
-                .withEnvironment("OTTLA_NODE_OPTS", "-Dottla.controller.snapshot-every-events=100")
+                .withEnvironment(
+                        "OTTLA_NODE_OPTS",
+                        "-Dottla.controller.snapshot-every-events=100 -Dottla.journal.compact-after-bytes=64KiB")
                 .with("offsets.topic.num.partitions", "3")
                 .with("transaction.state.log.num.partitions", "3")
                 .with("share.coordinator.state.topic.num.partitions", "3")

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param peers the nodes that serve the proxy together
  * @param maxBlock how long a record may wait for its topic, or for room in the producer's buffer
  * @param clientTimeout how long the cluster may take to answer what is asked of it
- * @param instanceTimeout a consumer instance that nobody asks anything for so long is given up
+ * @param instanceTimeout a consumer instance that nobody asks anything for so long is given up, and so are a caller's clients
  * @param maxInstances consumer instances of one node; further ones are refused
  * @param readMemory the heap for the records that callers read, and for their responses
  * @param meters charge what topic streams read
