@@ -78,6 +78,21 @@ class GlobalStoresTest extends OnCluster {
     }
 
     @Test
+    void aTableThatGetsAnotherTopicLosesTheRowsOfTheFirst() {
+        createTopic(id + "-other");
+        write("old");
+        StreamsBuilder before = new StreamsBuilder();
+        before.globalTable(id, Materialized.as("store"));
+        KafkaStreams first = start(before);
+        awaitValue(first, "old", "old");
+        first.close();
+
+        StreamsBuilder after = new StreamsBuilder();
+        after.globalTable(id + "-other", Materialized.as("store"));
+        assertThat(value(start(after), "old")).isNull();
+    }
+
+    @Test
     void aLoadSkipsTheUnreadableRecordsThatARunningInstanceSkips() {
         settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
         Deserializer<String> picky = (topic, bytes) -> {

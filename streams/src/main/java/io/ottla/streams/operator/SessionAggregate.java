@@ -1,6 +1,7 @@
 package io.ottla.streams.operator;
 
 import io.ottla.streams.store.Cursor;
+import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.streams.KeyValue;
@@ -38,7 +39,9 @@ public final class SessionAggregate extends WindowAggregate {
         Object sum = fold.initial();
         var near = byEnd(sessions.findSessions(record.key(), start - gap, start + gap));
         for (var row : near) {
-            sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, out.format.valueOf(row.value));
+            if (!isMerged(row.key.window(), near)) {
+                sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, out.format.valueOf(row.value));
+            }
             start = Math.min(start, row.key.window().start());
             end = Math.max(end, row.key.window().end());
         }
@@ -62,6 +65,17 @@ public final class SessionAggregate extends WindowAggregate {
         Window window = new SessionWindow(start, end);
         sessions.put(new Windowed<>(record.key(), window), out.format.wrap(sum, end, null));
         updated(bare, window, sum, null, end);
+    }
+
+    /** A crash can leave a session beside the one that it was merged into, which has its records. */
+    private static boolean isMerged(Window window, List<KeyValue<Windowed<Object>, Object>> sessions) {
+        for (var row : sessions) {
+            Window other = row.key.window();
+            if (!other.equals(window) && other.start() <= window.start() && window.end() <= other.end()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

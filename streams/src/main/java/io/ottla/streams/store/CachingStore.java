@@ -212,7 +212,7 @@ abstract class CachingStore<S extends StateStore, K, V, R, F> extends TypedStore
                         record.timestamp(), record.offset(), record.partition(), record.topic(), headers);
     }
 
-    private void logUpdate(R address, byte @Nullable [] raw, Headers headers) {
+    void logUpdate(R address, byte @Nullable [] raw, Headers headers) {
         log(
                 changelogKey(address),
                 format.value(raw),

@@ -16,6 +16,9 @@ public interface StoreContext extends StateStoreContext {
     void logChange(
             String store, byte[] key, byte @Nullable [] value, @Nullable Long timestamp, @Nullable Headers headers);
 
+    /** Whether a restore can find changelog records whose inputs and results were never committed. */
+    boolean keepsUncommittedWrites();
+
     /** The record that the calling thread is processing in this task, if any. */
     @Nullable
     RecordContext recordContext();

@@ -1,7 +1,11 @@
 package io.ottla.streams.store;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
@@ -27,6 +31,14 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
             .thenComparingLong(session -> session.window().end())
             .thenComparingLong(session -> session.window().start());
     private static final Comparator<Windowed<Bytes>> BACKWARD = FORWARD.reversed();
+
+    /** By key, the deletions that are not logged yet. */
+    private final Map<Bytes, List<Deletion>> held = new LinkedHashMap<>();
+
+    private record Deletion(
+            Windowed<Bytes> session,
+            long timestamp,
+            @Nullable Headers headers) {}
 
     TypedSessionStore(SessionStore<Bytes, byte[]> inner, StoreOptions options) {
         super(inner, options);
@@ -66,6 +78,53 @@ class TypedSessionStore<K, V> extends CachingStore<SessionStore<Bytes, byte[]>, 
     @Override
     byte[] changelogKey(Windowed<Bytes> session) {
         return ChangelogKeys.ofSession(session);
+    }
+
+    /**
+     * A merge deletes sessions, and then writes the one that has their records. Without a transaction a crash in between would lose
+     * those. So a deletion is logged after the next session that covers it, or at the commit.
+     */
+    @Override
+    void logUpdate(Windowed<Bytes> session, byte @Nullable [] raw, Headers headers) {
+        if (raw != null || task == null || !task.keepsUncommittedWrites()) {
+            super.logUpdate(session, raw, headers);
+            logCoveredBy(session);
+            return;
+        }
+        held.computeIfAbsent(session.key(), key -> new ArrayList<>())
+                .add(new Deletion(session, currentTimestamp(), format.hasHeaders ? headers : null));
+    }
+
+    private void logCoveredBy(Windowed<Bytes> written) {
+        held.computeIfPresent(written.key(), (key, deletions) -> {
+            deletions.removeIf(one -> one.session().equals(written));
+            for (Iterator<Deletion> each = deletions.iterator(); each.hasNext(); ) {
+                Deletion one = each.next();
+                Window window = one.session().window();
+                if (written.window().start() <= window.start()
+                        && window.end() <= written.window().end()) {
+                    logDeletion(one);
+                    each.remove();
+                }
+            }
+            return deletions.isEmpty() ? null : deletions;
+        });
+    }
+
+    @Override
+    public boolean dirty() {
+        return super.dirty() || !held.isEmpty();
+    }
+
+    @Override
+    public void flushCache() {
+        super.flushCache();
+        held.values().forEach(deletions -> deletions.forEach(this::logDeletion));
+        held.clear();
+    }
+
+    private void logDeletion(Deletion one) {
+        log(changelogKey(one.session()), null, one.timestamp(), one.headers());
     }
 
     @Override

@@ -90,7 +90,7 @@ public class TaskContext extends BaseContext implements StoreContext {
         return beforeCommit;
     }
 
-    /** Whether a restore can find changelog records whose inputs and results were never committed. */
+    @Override
     public boolean keepsUncommittedWrites() {
         return host.keepsUncommittedWrites();
     }

@@ -110,11 +110,12 @@ public final class RunningTask implements AutoCloseable {
 
     /** Applies the records of a store's changelog that another task has sent. */
     public void restore(String store, RunningTask writer) {
-        task.restore(
-                store,
-                writer.sentTo("app-" + store + "-changelog").stream()
-                        .map(this::consumed)
-                        .toList());
+        restore(store, writer.sentTo("app-" + store + "-changelog"));
+    }
+
+    /** Applies these records of a store's changelog. */
+    public void restore(String store, List<ProducerRecord<byte[], byte[]>> changes) {
+        task.restore(store, changes.stream().map(this::consumed).toList());
     }
 
     private ConsumerRecord<byte[], byte[]> consumed(ProducerRecord<byte[], byte[]> record) {

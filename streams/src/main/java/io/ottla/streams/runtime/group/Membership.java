@@ -139,6 +139,11 @@ public final class Membership {
         return answer != null || !app.settings().exactlyOnce();
     }
 
+    /** Without a transaction nothing fences the changelog records of a member that was expelled and has not noticed yet. */
+    public boolean mayProcess() {
+        return mayCommit() && (answer == null || app.settings().exactlyOnce() || ownsTasks());
+    }
+
     /** Whether the last poll delivered an assignment. */
     public boolean justAssigned() {
         return justAssigned;

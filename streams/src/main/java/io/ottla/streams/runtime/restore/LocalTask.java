@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.utils.Utils;
@@ -146,6 +147,10 @@ public final class LocalTask implements TaskHost {
     /** Opens the stores on the files that can be trusted. The task is then a standby. */
     public void open() {
         files.deleteUntrusted();
+        if (part.global() && hasChangedATopic()) {
+            LOG.warn("The global stores are loaded anew, because one of them may have had another topic");
+            files.wipe();
+        }
         try {
             openStores();
         } catch (StreamsException e) {
@@ -164,6 +169,17 @@ public final class LocalTask implements TaskHost {
             files.checkpoint().write(saved, part.stores().keySet());
         }
         phase = Phase.STANDBY;
+    }
+
+    /** The checkpoint does not tell which store a topic has filled. */
+    private boolean hasChangedATopic() {
+        Set<String> before = topics(files.checkpoint().read().orElse(Map.of()));
+        Set<String> now = topics(changelogs);
+        return !now.containsAll(before) && !before.containsAll(now);
+    }
+
+    private static Set<String> topics(Map<TopicPartition, ?> byPartition) {
+        return byPartition.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
     }
 
     private void openStores() {

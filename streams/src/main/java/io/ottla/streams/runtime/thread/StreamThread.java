@@ -238,7 +238,7 @@ final class StreamThread extends Thread {
         }
         List<ActiveTask> running = tasks.running();
         busy = false;
-        if (group.mayCommit()) {
+        if (group.mayProcess()) {
             processAndCommit(running);
         }
         Set<TopicPartition> paused = group.consumer().paused();
