@@ -165,7 +165,7 @@ record GroupViews(Backend backend) {
                         row.state(),
                         row.members(),
                         row.lag(),
-                        change(call, row.name(), topic -> true),
+                        change(call, row.name()),
                         row.growing(),
                         row.type(),
                         row.stalled()));
@@ -196,7 +196,11 @@ record GroupViews(Backend backend) {
                         topic,
                         own.size(),
                         lag(own),
-                        change(call, reader.name(), topic::equals),
+                        backend.monitor()
+                                .lags()
+                                .change(
+                                        System.currentTimeMillis(),
+                                        new LagHistory.Series(reader.name(), topic, LagHistory.ALL)),
                         own.stream().filter(row -> row.note() != null).count())));
         return new Group(
                 group.state(),
@@ -208,7 +212,7 @@ record GroupViews(Backend backend) {
                         .toList(),
                 page(call, rows, OffsetRow::lag),
                 topics,
-                change(call, reader.name(), topic -> true),
+                change(call, reader.name()),
                 backend.monitor().latest().inTrouble(Trouble.LAG).contains(reader.name()),
                 group.type().toString());
     }
@@ -238,14 +242,13 @@ record GroupViews(Backend backend) {
                 .orElse(-1);
     }
 
-    private @Nullable Long change(Call call, String group, Predicate<String> topics) {
+    private @Nullable Long change(Call call, String group) {
         return backend.monitor()
                 .lags()
                 .change(
                         System.currentTimeMillis(),
                         series -> series.partition() == LagHistory.ALL
                                 && series.group().equals(group)
-                                && topics.test(series.topic())
                                 && Backend.sees(call, series.topic()));
     }
 

@@ -48,10 +48,15 @@ public final class LagHistory {
 
     /** The sum of the chosen series over the last hour, oldest first. */
     public synchronized List<Point> read(long nowMs, Predicate<Series> chosen) {
-        List<long[]> lines = values.entrySet().stream()
-                .filter(entry -> chosen.test(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .toList();
+        return sums(
+                nowMs,
+                values.entrySet().stream()
+                        .filter(entry -> chosen.test(entry.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList());
+    }
+
+    private List<Point> sums(long nowMs, List<long[]> lines) {
         List<Point> points = new ArrayList<>();
         long lastMs = nowMs;
         for (long timeMs = nowMs - (STEPS - 1) * STEP_MS; timeMs <= nowMs; timeMs += STEP_MS) {
@@ -74,7 +79,17 @@ public final class LagHistory {
 
     /** By how much the chosen sum has changed over the last two minutes; null until two samples are known. */
     public @Nullable Long change(long nowMs, Predicate<Series> chosen) {
-        List<Long> recent = read(nowMs, chosen).stream()
+        return changeOf(nowMs, read(nowMs, chosen));
+    }
+
+    /** The same for one series. */
+    public synchronized @Nullable Long change(long nowMs, Series series) {
+        long[] line = values.get(series);
+        return line == null ? null : changeOf(nowMs, sums(nowMs, List.of(line)));
+    }
+
+    private static @Nullable Long changeOf(long nowMs, List<Point> points) {
+        List<Long> recent = points.stream()
                 .filter(point -> point.time() >= nowMs - TREND_MS)
                 .flatMap(point -> Stream.ofNullable(point.value()))
                 .toList();

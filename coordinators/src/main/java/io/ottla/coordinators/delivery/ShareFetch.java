@@ -82,14 +82,18 @@ public final class ShareFetch {
         return true;
     }
 
-    /** A partition cannot deliver. */
+    /** A partition cannot deliver. A storage error does not end the wait, because the worker would ask again at once. */
     synchronized void refuse(SharePartitionId id, Errors error) {
         if (budget != null && results.stream().noneMatch(result -> result.id().equals(id))) {
             results.add(Delivered.refused(id, error));
-            if (waiting) {
+            if (waiting && hasNews()) {
                 finish();
             }
         }
+    }
+
+    private boolean hasNews() {
+        return results.stream().anyMatch(result -> result.error() != Errors.KAFKA_STORAGE_ERROR);
     }
 
     /** Whether a partition has given it records or an error already. */
@@ -105,7 +109,7 @@ public final class ShareFetch {
         }
         if (index < partitions.size() && !left.isUsedUp()) {
             partitions.get(index).tell(new SharePartitionActor.Visit(this, index));
-        } else if (expired || !results.isEmpty() || partitions.isEmpty()) {
+        } else if (expired || hasNews() || partitions.isEmpty()) {
             finish();
         } else {
             waiting = true;

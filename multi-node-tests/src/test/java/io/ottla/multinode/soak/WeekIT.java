@@ -107,6 +107,8 @@ class WeekIT {
                 .with("share.coordinator.state.topic.num.partitions", "3")
                 .with("remote.log.storage.system.enable", "true")
                 .with("ottla.tier.url", folder.resolve("store").toUri().toString())
+                // A consumer that is left behind would create its deleted topic again, as on Kafka.
+                .with("auto.create.topics.enable", "false")
                 .with("sasl.enabled.mechanisms", "SCRAM-SHA-512")
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS;User:operator")

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
@@ -31,14 +32,15 @@ public final class Partitions {
 
     /** The partitions with these numbers; all of the topic if none is given. */
     public static List<TopicPartitionInfo> of(Admin admin, String topic, Collection<Integer> numbers) {
-        List<TopicPartitionInfo> all = result(
-                        admin.describeTopics(List.of(topic)).allTopicNames())
-                .values()
-                .stream()
-                .flatMap(found -> found.partitions().stream())
+        return result(admin.describeTopics(List.of(topic)).allTopicNames()).values().stream()
+                .flatMap(found -> choose(found, numbers).stream())
                 .toList();
+    }
+
+    private static List<TopicPartitionInfo> choose(TopicDescription topic, Collection<Integer> numbers) {
+        List<TopicPartitionInfo> all = topic.partitions();
         if (numbers.stream().anyMatch(number -> number < 0 || number >= all.size())) {
-            throw new InvalidRequestException("topic " + topic + " has the partitions 0 to " + (all.size() - 1));
+            throw new InvalidRequestException("topic " + topic.name() + " has the partitions 0 to " + (all.size() - 1));
         }
         Set<Integer> wanted = Set.copyOf(numbers);
         return all.stream()
@@ -64,16 +66,17 @@ public final class Partitions {
 
     /** Refuses a partition without a leader. The client would ask for its offsets until it times out. */
     public static void requireLeaders(Admin admin, List<TopicPartition> partitions) {
-        partitions.stream()
+        Map<String, List<Integer>> numbers = partitions.stream()
                 .collect(Collectors.groupingBy(
-                        TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())))
-                .forEach((topic, numbers) -> of(admin, topic, numbers).stream()
-                        .filter(one -> !hasLeader(one))
-                        .findFirst()
-                        .ifPresent(one -> {
-                            throw new InvalidRequestException(topic + "-" + one.partition()
-                                    + " has no leader; start its node, or choose other partitions");
-                        }));
+                        TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())));
+        result(admin.describeTopics(numbers.keySet()).allTopicNames()).forEach((topic, found) -> {
+            for (TopicPartitionInfo one : choose(found, numbers.getOrDefault(topic, List.of()))) {
+                if (!hasLeader(one)) {
+                    throw new InvalidRequestException(topic + "-" + one.partition()
+                            + " has no leader; start its node, or choose other partitions");
+                }
+            }
+        });
     }
 
     /** One kind of offset of each partition; -1 where no record has the time. */

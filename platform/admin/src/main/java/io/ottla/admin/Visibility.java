@@ -43,6 +43,12 @@ public final class Visibility {
                 names -> admin.describeTopics(names).topicNameValues().values());
     }
 
+    /** Whether the caller may describe an unused topic name with this prefix. */
+    public static boolean ofTopicsUnder(Admin admin, String prefix) {
+        return admin.describeTopics(List.of(prefix + UUID.randomUUID())).topicNameValues().values().stream()
+                .allMatch(Visibility::isAllowed);
+    }
+
     /** Whether the caller may describe every transactional id. False if it may not read the ACLs. */
     public static boolean ofAllTransactionalIds(Admin admin) {
         return ofAll(admin, ResourceType.TRANSACTIONAL_ID, ids -> {

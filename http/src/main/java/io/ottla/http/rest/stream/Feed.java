@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class Feed {
     private static final String CLIENT_ID = "ottla-rest-stream";
     private static final long MEMORY_RETRY_MS = 50;
+    /** The reader passes so many bytes of other keys, and then waits until they are charged. */
+    private static final long MAX_SKIPPED_BYTES = 1 << 20;
 
     final String principal;
 
@@ -41,6 +43,8 @@ final class Feed {
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
     private final ReadMemory.Account memory;
     private long bytes;
+    /** The bytes of other keys since the last take. */
+    private long skipped;
 
     /** The bytes of the large records in the buffer, and of those that were taken and may not have been sent. */
     private long largeBytes;
@@ -94,16 +98,22 @@ final class Feed {
         Runnable told;
         synchronized (this) {
             holdLarge();
-            if (closed || !wanted) {
+            if (closed) {
                 return true;
             }
-            if (bytes >= pool.bytesEach() || (size > RecordLimit.LARGE_BYTES && !reserve(size))) {
+            if (isFull() || (wanted && size > RecordLimit.LARGE_BYTES && !reserve(size))) {
                 return false;
             }
-            largeBytes += size > RecordLimit.LARGE_BYTES ? size : 0;
-            told = buffer.isEmpty() ? listener : null;
-            buffer.add(record);
-            count(size);
+            if (wanted) {
+                largeBytes += size > RecordLimit.LARGE_BYTES ? size : 0;
+                told = buffer.isEmpty() ? listener : null;
+                buffer.add(record);
+                count(size);
+            } else {
+                boolean wasDue = skipped >= MAX_SKIPPED_BYTES / 2;
+                skipped += RecordSize.payload(record);
+                told = !wasDue && skipped >= MAX_SKIPPED_BYTES / 2 ? listener : null;
+            }
         }
         if (told != null) {
             told.run();
@@ -111,9 +121,13 @@ final class Feed {
         return true;
     }
 
+    private boolean isFull() {
+        return bytes >= pool.bytesEach() || skipped >= MAX_SKIPPED_BYTES;
+    }
+
     /** No reader has the feed from now on, until there is room. False if there is room now. */
     synchronized boolean park() {
-        parked = !closed && bytes >= pool.bytesEach();
+        parked = !closed && isFull();
         return parked;
     }
 
@@ -125,7 +139,7 @@ final class Feed {
             return false;
         }
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        while (!closed && bytes >= pool.bytesEach()) {
+        while (!closed && isFull()) {
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
             if (leftMillis <= 0) {
                 return false;
@@ -169,11 +183,17 @@ final class Feed {
         listener = whenSomethingCame;
     }
 
+    /** @param skippedBytes of the records with other keys that the reader has passed meanwhile */
+    record Taken(List<ConsumerRecord<byte[], byte[]>> records, long skippedBytes) {}
+
     /** Up to so many bytes of records, at least one if there is one; empty if there is none. */
-    List<ConsumerRecord<byte[], byte[]>> take(long maxBytes) {
+    Taken take(long maxBytes) {
         List<ConsumerRecord<byte[], byte[]>> taken = new ArrayList<>();
         boolean hungry;
+        long passed;
         synchronized (this) {
+            passed = skipped;
+            skipped = 0;
             largeBytes -= largeBytesTaken;
             largeBytesTaken = 0;
             holdLarge();
@@ -198,12 +218,13 @@ final class Feed {
         if (hungry) {
             pool.feed(this);
         }
-        return taken;
+        return new Taken(taken, passed);
     }
 
-    /** Charges these records to the principal's quota. Returns how long they must wait, in ms. */
-    long charge(List<ConsumerRecord<byte[], byte[]>> records) {
-        long size = records.stream().mapToLong(RecordSize::payload).sum();
+    /** Charges what was read to the principal's quota. Returns how long the records must wait, in ms. */
+    long charge(Taken taken) {
+        long size = taken.skippedBytes()
+                + taken.records().stream().mapToLong(RecordSize::payload).sum();
         return size == 0 ? 0 : pool.settings().meters().charge(ByteMeters.Direction.READ, principal, CLIENT_ID, size);
     }
 

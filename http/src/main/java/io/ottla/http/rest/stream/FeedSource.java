@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /** Adapts a feed to a source that emits the buffered records, a few dozen KiB at a time and no faster than the quota allows. */
 final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[], byte[]>>>> {
     private static final long CHUNK_BYTES = 64 << 10;
+    private static final String QUOTA = "quota";
 
     private final Feed feed;
     private final Runnable begin;
@@ -43,8 +44,12 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
 
             @Override
             public void onTimer(Object key) {
-                push(out, delayed);
-                delayed = List.of();
+                if (delayed.isEmpty()) {
+                    giveOut();
+                } else {
+                    push(out, delayed);
+                    delayed = List.of();
+                }
             }
 
             @Override
@@ -69,12 +74,13 @@ final class FeedSource extends GraphStage<SourceShape<List<ConsumerRecord<byte[]
             }
 
             private void giveOut() {
-                if (isAvailable(out) && delayed.isEmpty()) {
-                    List<ConsumerRecord<byte[], byte[]>> records = feed.take(CHUNK_BYTES);
-                    long delayMs = feed.charge(records);
+                if (isAvailable(out) && !isTimerActive(QUOTA)) {
+                    Feed.Taken taken = feed.take(CHUNK_BYTES);
+                    List<ConsumerRecord<byte[], byte[]>> records = taken.records();
+                    long delayMs = feed.charge(taken);
                     if (delayMs > 0) {
                         delayed = records;
-                        scheduleOnce("quota", Duration.ofMillis(delayMs));
+                        scheduleOnce(QUOTA, Duration.ofMillis(delayMs));
                     } else if (!records.isEmpty()) {
                         push(out, records);
                     } else if (feed.isExhausted()) {

@@ -7,6 +7,7 @@ import io.ottla.http.rest.LonePeer;
 import io.ottla.http.rest.settings.RestSettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -52,6 +53,21 @@ class TailReaderTest {
         assertThat(quiet.isExhausted()).isTrue();
     }
 
+    @Test
+    void aStreamOfOneKeyWaitsUntilTheOtherKeysAreCharged() {
+        Cursor cursor = new Cursor(A, 0, Long.MAX_VALUE);
+        Feed rare = new Feed(pool, "User:a", List.of(cursor), Optional.of(new byte[] {1}));
+        AtomicInteger told = new AtomicInteger();
+        rare.listen(told::incrementAndGet);
+        reader.add(rare);
+
+        run(() -> write(0, 5_000, A), () -> {});
+
+        assertThat(cursor.next()).isEqualTo(1_024);
+        assertThat(told).hasValue(1);
+        assertThat(rare.take(Long.MAX_VALUE)).isEqualTo(new Feed.Taken(List.of(), 1 << 20));
+    }
+
     private void run(Runnable... steps) {
         reader.add(quiet);
         records.steps.addAll(List.of(steps));
@@ -86,7 +102,7 @@ class TailReaderTest {
     }
 
     private static List<String> taken(Feed feed) {
-        return feed.take(Long.MAX_VALUE).stream()
+        return feed.take(Long.MAX_VALUE).records().stream()
                 .map(record -> record.topic() + "-" + record.partition() + "@" + record.offset())
                 .toList();
     }

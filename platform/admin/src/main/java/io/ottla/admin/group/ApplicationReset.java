@@ -89,7 +89,11 @@ public final class ApplicationReset {
 
     private List<String> warnings(ResetTarget target, List<TopicDescription> deleted) {
         List<String> warnings = new ArrayList<>(otherReaders(deleted));
-        if (!Visibility.ofAllTopics(admin)) {
+        if (!Visibility.ofTopicsUnder(admin, id + "-")) {
+            warnings.add(
+                    "ACLs may hide topics under the prefix " + id
+                            + "- from you. An internal topic that is not listed here stays, and its state counts the inputs twice.");
+        } else if (!Visibility.ofAllTopics(admin)) {
             warnings.add(
                     "ACLs may hide topics and applications from you. Check that the list has all of yours, and no others.");
         }
