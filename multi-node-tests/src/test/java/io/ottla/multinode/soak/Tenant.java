@@ -57,11 +57,11 @@ final class Tenant {
     private final String topic;
     private final Admin admin;
     private final String bootstrap;
-    private final HttpUser operator;
+    private final PatientCaller operator;
     private final Path files;
 
     /** {@code bootstrap} names a listener with logins. The files of the connectors go into a folder of the tenant's name. */
-    Tenant(int number, Admin admin, String bootstrap, HttpUser operator, Path folder) {
+    Tenant(int number, Admin admin, String bootstrap, PatientCaller operator, Path folder) {
         name = "team" + number;
         topic = name + "-orders";
         this.admin = admin;
@@ -154,7 +154,7 @@ final class Tenant {
     }
 
     private void callOverHttp() {
-        HttpUser own = new HttpUser(operator.address(), name, PASSWORD);
+        PatientCaller own = new PatientCaller(operator.address(), name, PASSWORD);
         String cluster = "/v3/clusters/" + get(admin.describeCluster().clusterId());
         own.text("POST", cluster + "/topics/" + topic + "/records", "{\"value\": {\"type\": \"JSON\", \"data\": 1}}");
         String members = cluster + "/consumer-groups/" + name + "-http/members";

@@ -135,8 +135,8 @@ class WeekIT {
         return null;
     }
 
-    private static HttpUser operator(ClusterOfProcesses cluster, int node) {
-        return new HttpUser(cluster.node(node).addresses().http(), "operator", Tenant.PASSWORD);
+    private static PatientCaller operator(ClusterOfProcesses cluster, int node) {
+        return new PatientCaller(cluster.node(node).addresses().http(), "operator", Tenant.PASSWORD);
     }
 
     private void measure(ClusterOfProcesses cluster) {

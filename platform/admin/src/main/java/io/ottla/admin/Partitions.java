@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Finds the partitions that an operator names. */
@@ -51,17 +53,25 @@ public final class Partitions {
     /** The partitions of every topic that the caller may describe, internal ones too. */
     public static Map<String, List<TopicPartitionInfo>> ofAllTopics(Admin admin) {
         Map<String, List<TopicPartitionInfo>> topics = new TreeMap<>();
-        admin.describeTopics(result(admin.listTopics(new ListTopicsOptions().listInternal(true))
-                        .names()))
-                .topicNameValues()
-                .forEach((name, answer) -> {
-                    try {
-                        topics.put(name, result(answer).partitions());
-                    } catch (UnknownTopicOrPartitionException deleted) {
-                        topics.put(name, List.of());
-                    }
-                });
+        existing(
+                        admin,
+                        result(admin.listTopics(new ListTopicsOptions().listInternal(true))
+                                .names()))
+                .forEach(topic -> topics.put(topic.name(), topic.partitions()));
         return topics;
+    }
+
+    /** Describes these topics, without those that are deleted by now or that ACLs hide. */
+    public static List<TopicDescription> existing(Admin admin, Collection<String> topics) {
+        return admin.describeTopics(topics).topicNameValues().values().stream()
+                .flatMap(answer -> {
+                    try {
+                        return Stream.of(result(answer));
+                    } catch (UnknownTopicOrPartitionException | TopicAuthorizationException deletedOrHidden) {
+                        return Stream.empty();
+                    }
+                })
+                .toList();
     }
 
     /** Refuses a partition without a leader. The client would ask for its offsets until it times out. */

@@ -173,7 +173,14 @@ final class MirrorCommands {
                 Notes.SOURCE_FROZEN,
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
-        refuseUnmirrored(SOURCE_PATIENCE);
+        try {
+            refuseUnmirrored(SOURCE_PATIENCE);
+        } catch (KafkaException unanswered) {
+            LOG.warn(
+                    "link {}: the source does not list its topics, so the failover names none that lacks a mirror: {}",
+                    link.name(),
+                    Answers.reason(unanswered));
+        }
         endSearch();
         if (links.dryRun()) {
             links.status(link, mirrors.keySet())
@@ -194,7 +201,7 @@ final class MirrorCommands {
         return List.copyOf(results.values());
     }
 
-    /** All topics include those that the link selects and has not begun to copy. A source that does not answer names none. */
+    /** All topics include those that the link selects and has not begun to copy. */
     private void refuseUnmirrored(Duration timeout) {
         if (!all || !link.findsTopics() || Notes.PROBLEM.read(link).containsKey(MirrorStatus.SOURCE)) {
             return;
@@ -208,8 +215,6 @@ final class MirrorCommands {
                     name -> refuse(
                             name,
                             "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
-        } catch (KafkaException unanswered) {
-            LOG.debug("link {}: the source does not list its topics", link.name(), unanswered);
         }
     }
 

@@ -76,12 +76,13 @@ final class GroupCommits {
     /**
      * A group with members here owns its offsets in the topics that they read.
      *
-     * @param last whether the group must have reached the source's offsets, because its members may be dead. That holds once those
+     * @param mayBeDead whether its members may be dead, so that it must have reached the source's offsets. That holds once those
      *     offsets are final, and always for a queue, which a forgotten lease keeps in use
      */
-    void membersRead(String group, Collection<String> topics, boolean last) {
+    void membersRead(String group, Collection<String> topics, boolean mayBeDead) {
         requireNonNull(refused.get(group))
-                .removeIf(partition -> topics.contains(partition.topic()) && !(last && isBehind(group, partition)));
+                .removeIf(
+                        partition -> topics.contains(partition.topic()) && !(mayBeDead && isBehind(group, partition)));
     }
 
     private boolean isBehind(String group, TopicPartition partition) {

@@ -1,11 +1,11 @@
 package io.ottla.server.cli.group;
 
+import io.ottla.admin.Partitions;
 import io.ottla.admin.group.DescribedGroup;
 import io.ottla.admin.group.GroupPositions;
 import io.ottla.admin.group.PartitionLag;
 import io.ottla.admin.group.QueueCounts;
 import io.ottla.admin.topic.DeadLetterTopic;
-import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.group.DeliveryOptions.Deliveries;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
@@ -28,8 +28,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,18 +148,9 @@ record GroupReport(
     /** The source topics of one subtopology may differ in size, so a task need not have a partition in each. ACLs may hide a topic. */
     private static List<TopicPartition> existing(Admin admin, Set<TopicPartition> partitions) {
         Map<String, Integer> sizes = new HashMap<>();
-        admin.describeTopics(partitions.stream()
-                        .map(TopicPartition::topic)
-                        .distinct()
-                        .toList())
-                .topicNameValues()
-                .forEach((topic, asked) -> {
-                    try {
-                        sizes.put(topic, Await.result(asked).partitions().size());
-                    } catch (UnknownTopicOrPartitionException | TopicAuthorizationException deletedOrHidden) {
-                        sizes.put(topic, 0);
-                    }
-                });
+        Partitions.existing(
+                        admin, partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet()))
+                .forEach(topic -> sizes.put(topic.name(), topic.partitions().size()));
         return partitions.stream()
                 .filter(one -> one.partition() < sizes.getOrDefault(one.topic(), 0))
                 .toList();

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.topic;
 
+import io.ottla.admin.Partitions;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
@@ -9,12 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,22 +58,13 @@ final class TopicListCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             Set<String> names = Await.result(
                     admin.listTopics(new ListTopicsOptions().listInternal(all)).names());
-            List<Row> rows = admin.describeTopics(names).topicNameValues().values().stream()
-                    .flatMap(TopicListCommand::unlessDeleted)
+            List<Row> rows = Partitions.existing(admin, names).stream()
                     .map(Row::of)
                     .sorted(Comparator.comparing(Row::name))
                     .toList();
             output.print(console.out(), rows, out -> table(rows).print(out));
         }
         return 0;
-    }
-
-    private static Stream<TopicDescription> unlessDeleted(KafkaFuture<TopicDescription> asked) {
-        try {
-            return Stream.of(Await.result(asked));
-        } catch (UnknownTopicOrPartitionException deleted) {
-            return Stream.empty();
-        }
     }
 
     private static Table table(List<Row> rows) {

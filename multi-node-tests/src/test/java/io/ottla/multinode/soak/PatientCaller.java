@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Set;
 
-/** Calls the HTTP port of one node with a user's password. */
-record HttpUser(String address, String user, String password) {
+/** Calls the HTTP port of one node with a user's password, and repeats a call until it succeeds. */
+record PatientCaller(String address, String user, String password) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A node may not know a new user, right or topic yet, or may be busy. */
