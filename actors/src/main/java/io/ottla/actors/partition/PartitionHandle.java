@@ -37,7 +37,7 @@ public final class PartitionHandle {
     private final TopicIdPartition id;
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
-    private final RefusedBatches refusedBatches = new RefusedBatches();
+    private volatile RefusedBatches refusedBatches = new RefusedBatches();
     private final ReadAheads readAheads = new ReadAheads(Uptime::ms);
     private volatile @Nullable Consumer<Partition.Command> mailbox;
     private volatile @Nullable PartitionView view;
@@ -189,8 +189,8 @@ public final class PartitionHandle {
         return stalled || stallsBegun != mark;
     }
 
-    /** The batches that were refused here for now, by the actor or on their way to it. */
-    public RefusedBatches refusedBatches() {
+    /** The batches that the node has refused for now. */
+    RefusedBatches refusedBatches() {
         return refusedBatches;
     }
 
@@ -370,8 +370,9 @@ public final class PartitionHandle {
         replicationBytesIn = nodeTotal;
     }
 
-    void shareFullDisks(FullDisks ofNode) {
-        fullDisks = ofNode;
+    void share(FullDisks disksOfNode, RefusedBatches refusedByNode) {
+        fullDisks = disksOfNode;
+        refusedBatches = refusedByNode;
     }
 
     /** Null until the replica is registered. */

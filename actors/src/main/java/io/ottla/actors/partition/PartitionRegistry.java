@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.StalledFollower;
 import io.ottla.actors.time.Uptime;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ public final class PartitionRegistry {
     private final ConcurrentMap<TopicPartition, PartitionHandle> handles = new ConcurrentHashMap<>();
     private final LongAdder replicationBytesIn = new LongAdder();
     private final FullDisks fullDisks = new FullDisks(handles.values());
+    private final RefusedBatches refusedBatches = new RefusedBatches();
 
     private volatile int isolatedLeaders;
 
@@ -64,10 +66,15 @@ public final class PartitionRegistry {
         return fullDisks;
     }
 
+    /** The batches that the node has refused for now, also for replicas that it has yet to get. */
+    public RefusedBatches refusedBatches() {
+        return refusedBatches;
+    }
+
     /** Adds a replica; one with another topic id is replaced. */
     public void add(PartitionHandle handle) {
         handle.countReplicationIn(replicationBytesIn);
-        handle.shareFullDisks(fullDisks);
+        handle.share(fullDisks, refusedBatches);
         handles.put(handle.id().topicPartition(), handle);
     }
 

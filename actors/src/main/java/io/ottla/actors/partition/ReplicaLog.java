@@ -38,7 +38,6 @@ final class ReplicaLog implements MirrorLog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaLog.class);
 
     private final Replica replica;
-    private final RefusedBatches refused;
     private final TieredLog tiered;
     private final Relocation relocation;
     private PartitionLog log;
@@ -64,7 +63,6 @@ final class ReplicaLog implements MirrorLog {
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
         this.replica = replica;
-        this.refused = replica.handle().refusedBatches();
         this.log = log;
         this.settings = settings;
         this.flushes = new Flushes(replica, log);
@@ -145,13 +143,19 @@ final class ReplicaLog implements MirrorLog {
 
     /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
     void refuseForNow(Partition.Append append, AppendReply.Refused refusal) {
-        sequenced(append).ifPresent(batch -> refused.refused(batch, replica.uptimeMs()));
+        sequenced(append)
+                .ifPresent(
+                        batch -> replica.handle().refusedBatches().refused(log.partition(), batch, replica.uptimeMs()));
         append.reply().complete(refusal);
     }
 
     /** The append's batch, if it directly follows one that was {@link #refuseForNow refused}. Must be asked once per append. */
     Optional<RefusedBatches.Batch> behindRefused(Partition.Append append) {
-        return refused.isEmpty() ? Optional.empty() : sequenced(append).filter(refused::arrived);
+        RefusedBatches refused = replica.handle().refusedBatches();
+        return refused.isEmpty()
+                ? Optional.empty()
+                : sequenced(append)
+                        .filter(batch -> refused.arrived(replica.handle().id(), batch, replica.uptimeMs()));
     }
 
     private static Optional<RefusedBatches.Batch> sequenced(Partition.Append append) {
@@ -421,7 +425,6 @@ final class ReplicaLog implements MirrorLog {
 
     void expireProducers(Partition.ExpireProducers expire) {
         log.expireProducers(expire.nowMs(), expire.silenceMs());
-        refused.expire(replica.uptimeMs());
     }
 
     /** Does one step of a compaction, and answers. One that began before a move of the log is void. */

@@ -74,6 +74,12 @@ public final class DataNode implements AutoCloseable {
                 metrics);
     }
 
+    /** Creates a topic with one partition, which this node leads. */
+    public void create(String topic, Uuid id) {
+        cluster.partitions.add(TestReplica.leading(TestBroker.SYSTEM, directory, new TopicIdPartition(id, 0, topic)));
+        publish(new MetadataEvent.TopicCreated(topic, id, 1, List.of(List.of(1))));
+    }
+
     public PartitionRegistry partitions() {
         return cluster.partitions;
     }

@@ -2,24 +2,33 @@ package io.ottla.actors.partition.state;
 
 import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /**
- * The last batches of each idempotent producer that a replica refused with a retriable error. Thread-safe.
+ * The last batches of each idempotent producer and partition that a node refused with a retriable error. The node need not have known
+ * the partition then. Thread-safe.
  *
  * <p>The producer's next batch may be in flight already. It is out of order only because of that refusal, so it gets a retriable error too.
  * OUT_OF_ORDER_SEQUENCE_NUMBER would make librdkafka send all unacknowledged batches again under a new epoch, also those that are in the log.
  * A batch that does not follow the last refusal is checked as usual, so a producer that has dropped a batch learns of the gap.
  */
 public final class RefusedBatches {
-    private static final int MAX_PRODUCERS = 1_000;
+    private static final int MAX_REFUSALS = 20_000;
 
     /** Batches that were in flight together arrive within this time. */
     private static final long KEEP_MS = 60_000;
 
-    private final Map<Long, Refusal> last = new LinkedHashMap<>();
+    private final Map<Key, Refusal> last = new LinkedHashMap<>();
+    private volatile boolean empty = true;
+
+    /** A topic is the hash of its name or id, because the name of an unknown one may be long. A collision costs a retry. */
+    private record Key(long producerId, int topic, int partition) {}
 
     private record Refusal(short epoch, int firstSequence, int nextSequence, long atMs) {
         static Refusal of(Batch batch, long nowMs) {
@@ -71,45 +80,65 @@ public final class RefusedBatches {
     }
 
     /** Whether no refusal is remembered. */
-    public synchronized boolean isEmpty() {
-        return last.isEmpty();
+    public boolean isEmpty() {
+        return empty;
     }
 
-    /** Notes a refusal. With too many producers the oldest refusal is forgotten. */
-    public synchronized void refused(Batch batch, long nowMs) {
-        put(batch.producerId(), Refusal.of(batch, nowMs));
+    /** Notes a refusal of a replica, which takes batches in their order. With too many the oldest refusal is forgotten. */
+    public synchronized void refused(TopicPartition partition, Batch batch, long nowMs) {
+        put(new Key(batch.producerId(), partition.topic().hashCode(), partition.partition()), Refusal.of(batch, nowMs));
     }
 
-    /** Notes a batch that has not reached the replica. Such batches are noted in any order, and their refusals add up. */
-    public synchronized void withdrawn(Batch batch, long nowMs) {
-        Refusal before = last.get(batch.producerId());
-        if (before == null || before.epoch() < batch.epoch()) {
-            refused(batch, nowMs);
-        } else if (before.epoch() == batch.epoch()) {
-            put(batch.producerId(), before.with(Refusal.of(batch, nowMs)));
+    /** Notes a batch that may not have reached a replica. Such batches are noted in any order, and their refusals add up. */
+    public void withdrawn(TopicPartition partition, Batch batch, long nowMs) {
+        add(new Key(batch.producerId(), partition.topic().hashCode(), partition.partition()), Refusal.of(batch, nowMs));
+    }
+
+    /** The same for a topic whose id the node does not know. */
+    public void withdrawn(Uuid topicId, int partition, Batch batch, long nowMs) {
+        add(new Key(batch.producerId(), topicId.hashCode(), partition), Refusal.of(batch, nowMs));
+    }
+
+    private synchronized void add(Key key, Refusal refusal) {
+        Refusal before = last.get(key);
+        if (before == null || before.epoch() < refusal.epoch()) {
+            put(key, refusal);
+        } else if (before.epoch() == refusal.epoch()) {
+            put(key, before.with(refusal));
         }
     }
 
-    private void put(long producerId, Refusal refusal) {
-        last.remove(producerId);
-        if (last.size() >= MAX_PRODUCERS) {
+    private void put(Key key, Refusal refusal) {
+        last.remove(key);
+        if (last.size() >= MAX_REFUSALS) {
             last.remove(last.keySet().iterator().next());
         }
-        last.put(producerId, refusal);
+        last.put(key, refusal);
+        empty = false;
     }
 
     /** Returns whether the batch directly follows a refused one. Unless it comes before them, its producer's refusals are forgotten. */
-    public synchronized boolean arrived(Batch batch) {
-        Refusal refusal = last.get(batch.producerId());
+    public synchronized boolean arrived(TopicIdPartition id, Batch batch, long nowMs) {
+        expire(nowMs);
+        Key key = new Key(batch.producerId(), id.topic().hashCode(), id.partition());
+        Refusal byId = last.remove(new Key(batch.producerId(), id.topicId().hashCode(), id.partition()));
+        if (byId != null) {
+            add(key, byId);
+        }
+        Refusal refusal = last.get(key);
         if (refusal == null || refusal.isPrecededBy(batch)) {
             return false;
         }
-        last.remove(batch.producerId());
+        last.remove(key);
         return refusal.isFollowedBy(batch);
     }
 
     /** Forgets the refusals of producers that have gone elsewhere. */
-    public synchronized void expire(long nowMs) {
-        last.values().removeIf(refusal -> nowMs - refusal.atMs() > KEEP_MS);
+    private void expire(long nowMs) {
+        Iterator<Refusal> oldestFirst = last.values().iterator();
+        while (oldestFirst.hasNext() && nowMs - oldestFirst.next().atMs() > KEEP_MS) {
+            oldestFirst.remove();
+        }
+        empty = last.isEmpty();
     }
 }

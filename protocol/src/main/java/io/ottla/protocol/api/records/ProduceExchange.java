@@ -19,6 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidMetadataException;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -137,8 +140,7 @@ final class ProduceExchange {
         }
 
         Part add(PartitionProduceData partition) {
-            int bytes = partition.records() == null ? 0 : partition.records().sizeInBytes();
-            Part part = new Part(name, partition.index(), bytes);
+            Part part = new Part(name, topic.topicId(), partition);
             parts.add(part);
             return part;
         }
@@ -146,20 +148,27 @@ final class ProduceExchange {
 
     /** One partition's batch and what became of it. */
     final class Part implements AppendReply.Withdrawable {
+        /** Empty if the node does not know the topic's id. */
         private final String topic;
+
+        private final Uuid topicId;
+        private final Optional<RefusedBatches.Batch> sequenced;
         private final int partition;
         private final int bytes;
         private final AtomicReference<@Nullable AppendReply> outcome = new AtomicReference<>();
         private final AtomicBoolean claimed = new AtomicBoolean();
         private final AtomicBoolean read = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
-        private Optional<RefusedBatches.Batch> sequenced = Optional.empty();
         private int stallMark;
 
-        Part(String topic, int partition, int bytes) {
+        Part(String topic, Uuid topicId, PartitionProduceData data) {
             this.topic = topic;
-            this.partition = partition;
-            this.bytes = bytes;
+            this.topicId = topicId;
+            this.partition = data.index();
+            this.bytes = data.records() == null ? 0 : data.records().sizeInBytes();
+            this.sequenced = data.records() instanceof MemoryRecords records
+                    ? RefusedBatches.Batch.of(records.buffer())
+                    : Optional.empty();
         }
 
         String topic() {
@@ -176,9 +185,8 @@ final class ProduceExchange {
         }
 
         /** The batch goes to this replica. Returns false if it is refused instead. */
-        boolean goesTo(PartitionHandle target, MemoryRecords records) {
+        boolean goesTo(PartitionHandle target) {
             replica = target;
-            sequenced = RefusedBatches.Batch.of(records.buffer());
             stallMark = target.stallMark();
             withdrawIfStuck();
             return !claimed.get();
@@ -207,7 +215,6 @@ final class ProduceExchange {
             if (target != null
                     && (superseded || target.wasStalledSince(stallMark))
                     && claimed.compareAndSet(false, true)) {
-                sequenced.ifPresent(batch -> target.refusedBatches().withdrawn(batch, Uptime.ms()));
                 complete(superseded ? AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER) : STALLED);
             }
         }
@@ -222,11 +229,25 @@ final class ProduceExchange {
 
         @Override
         public void complete(AppendReply answer) {
+            if (answer instanceof AppendReply.Refused refused
+                    && refused.error().exception() instanceof InvalidMetadataException) {
+                sequenced.ifPresent(this::noteRefusal);
+            }
             claimed.set(true);
             if (outcome.compareAndSet(null, recordErrors.within(answer))) {
                 count(answer);
                 stored();
                 missing.came();
+            }
+        }
+
+        /** The producer will send the batch again. Its next one must not get into a log first, even into one that is yet to be created. */
+        private void noteRefusal(RefusedBatches.Batch batch) {
+            RefusedBatches refused = broker.partitions().refusedBatches();
+            if (topic.isEmpty()) {
+                refused.withdrawn(topicId, partition, batch, Uptime.ms());
+            } else {
+                refused.withdrawn(new TopicPartition(topic, partition), batch, Uptime.ms());
             }
         }
 

@@ -157,7 +157,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             target.complete(invalid.get());
         } else if (handle.isEmpty() || handle.get().sendsClientsAway()) {
             target.complete(AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));
-        } else if (target.goesTo(handle.get(), (MemoryRecords) records)) {
+        } else if (target.goesTo(handle.get())) {
             MemoryRecords batches = (MemoryRecords) records;
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;

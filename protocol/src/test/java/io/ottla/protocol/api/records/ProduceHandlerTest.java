@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProduceHandlerTest {
@@ -83,6 +85,28 @@ class ProduceHandlerTest {
 
         assertThat(response.responses().iterator().next().topicId()).isEqualTo(DataNode.TOPIC_ID);
         assertThat(only(response).errorCode()).isZero();
+    }
+
+    /** librdkafka would take the second batch's acknowledgement for one of both. */
+    @ParameterizedTest
+    @CsvSource({"12, UNKNOWN_TOPIC_OR_PARTITION", "13, UNKNOWN_TOPIC_ID"})
+    void aBatchDoesNotOvertakeOneThatCameBeforeTheNodeKnewItsTopic(int version, Errors unknown) {
+        Uuid id = Uuid.randomUuid();
+        IntFunction<ProduceRequestData> batch = sequence -> {
+            var records = MemoryRecords.withIdempotentRecords(
+                    Compression.NONE, 7, (short) 0, sequence, new SimpleRecord(new byte[1]));
+            ProduceRequestData request = DataNode.produce(version == BY_NAME ? "new" : "", 0, records);
+            request.topicData().iterator().next().setTopicId(version == BY_NAME ? Uuid.ZERO_UUID : id);
+            return request;
+        };
+        assertThat(error(version, batch.apply(40))).isEqualTo(unknown);
+        node.create("new", id);
+
+        assertThat(error(version, batch.apply(41))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(error(version, batch.apply(42))).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+        for (int offset = 0; offset < 3; offset++) {
+            assertThat(produce(version, batch.apply(40 + offset)).baseOffset()).isEqualTo(offset);
+        }
     }
 
     @Test
