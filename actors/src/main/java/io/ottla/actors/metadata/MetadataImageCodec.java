@@ -46,7 +46,10 @@ public final class MetadataImageCodec {
             List<BrokerlessNode> brokerless,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-            List<TierEvent> tiers) {}
+            List<TierEvent> tiers,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
+            Map<String, Integer> deletedEpochs) {}
 
     private record Settings(ConfigResource resource, Map<String, String> values) {}
 
@@ -66,7 +69,8 @@ public final class MetadataImageCodec {
                 image.features(),
                 SecurityReplay.snapshot(image.security()),
                 List.copyOf(image.brokerless().values()),
-                image.tiers().snapshot());
+                image.tiers().snapshot(),
+                image.topics().deletedEpochs());
         try {
             return MAPPER.writeValueAsBytes(stored);
         } catch (JacksonException e) {
@@ -112,7 +116,8 @@ public final class MetadataImageCodec {
         for (BrokerlessNode node : Objects.requireNonNullElse(stored.brokerless(), List.<BrokerlessNode>of())) {
             brokerless = brokerless.plus(node.process().id(), node);
         }
-        TopicsImage topics = TopicsImage.EMPTY;
+        TopicsImage topics =
+                TopicsImage.EMPTY.withDeletedEpochs(Objects.requireNonNullElse(stored.deletedEpochs(), Map.of()));
         for (TopicImage topic : stored.topics()) {
             topics = topics.with(topic);
         }

@@ -173,7 +173,7 @@ public final class MetadataReplay {
 
         void delete(Uuid topicId) {
             topics.topic(topicId).ifPresent(topic -> {
-                topics = topics.without(topicId);
+                topics = topics.without(topic);
                 tiers = tiers.withoutTopic(topicId);
                 configs = configs.minus(ConfigResource.topic(topic.name()));
             });

@@ -1,6 +1,9 @@
 package io.ottla.actors.metadata;
 
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -11,14 +14,21 @@ import org.pcollections.PMap;
 public final class TopicsImage {
     /** No topics. */
     public static final TopicsImage EMPTY =
-            new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+            new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), Map.of());
+
+    private static final int MAX_DELETED = 1_000;
 
     private final PMap<String, TopicImage> byName;
     private final PMap<Uuid, String> nameById;
     private final PMap<String, String> nameByMetricName;
+    private final Map<String, Integer> deletedEpochs;
 
     private TopicsImage(
-            PMap<String, TopicImage> byName, PMap<Uuid, String> nameById, PMap<String, String> nameByMetricName) {
+            PMap<String, TopicImage> byName,
+            PMap<Uuid, String> nameById,
+            PMap<String, String> nameByMetricName,
+            Map<String, Integer> deletedEpochs) {
+        this.deletedEpochs = deletedEpochs;
         this.byName = byName;
         this.nameById = nameById;
         this.nameByMetricName = nameByMetricName;
@@ -59,14 +69,34 @@ public final class TopicsImage {
         return new TopicsImage(
                 byName.plus(name, topic),
                 nameById.plus(topic.id(), name),
-                byName.containsKey(name) ? nameByMetricName : nameByMetricName.plus(metricName(name), name));
+                byName.containsKey(name) ? nameByMetricName : nameByMetricName.plus(metricName(name), name),
+                deletedEpochs);
     }
 
-    TopicsImage without(Uuid id) {
-        String name = nameById.get(id);
-        return name == null
-                ? this
-                : new TopicsImage(byName.minus(name), nameById.minus(id), nameByMetricName.minus(metricName(name)));
+    TopicsImage without(TopicImage topic) {
+        String name = topic.name();
+        Map<String, Integer> epochs = new LinkedHashMap<>(deletedEpochs);
+        epochs.remove(name);
+        epochs.put(
+                name,
+                topic.partitions().stream()
+                        .mapToInt(PartitionImage::leaderEpoch)
+                        .max()
+                        .orElse(0));
+        if (epochs.size() > MAX_DELETED) {
+            epochs.remove(epochs.keySet().iterator().next());
+        }
+        return new TopicsImage(
+                byName.minus(name), nameById.minus(topic.id()), nameByMetricName.minus(metricName(name)), epochs);
+    }
+
+    /** By name, the highest leader epoch of each of the topics that were deleted last, the oldest first. */
+    public Map<String, Integer> deletedEpochs() {
+        return Collections.unmodifiableMap(deletedEpochs);
+    }
+
+    TopicsImage withDeletedEpochs(Map<String, Integer> epochs) {
+        return new TopicsImage(byName, nameById, nameByMetricName, epochs);
     }
 
     private static String metricName(String name) {

@@ -9,10 +9,13 @@ import io.ottla.actors.controller.state.partition.PartitionDraft;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TiersImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +49,8 @@ public final class TopicDecisions {
     /** Creates a topic, or says why not. */
     public Decision<TopicResult> create(MetadataImage image, NewTopic wanted) {
         try {
-            return accepted(image, wanted.name(), creation(image, wanted, false));
+            return accepted(
+                    image, wanted.name(), aboveDeletedEpochs(image, wanted.name(), creation(image, wanted, false)));
         } catch (CommandRejectedException refusal) {
             return refused(wanted.name(), refusal);
         }
@@ -74,7 +78,7 @@ public final class TopicDecisions {
                     .ifPresent(reason -> {
                         throw new CommandRejectedException(Errors.POLICY_VIOLATION, reason);
                     });
-            return accepted(image, wanted.topic(), growth(image, wanted));
+            return accepted(image, wanted.topic(), aboveDeletedEpochs(image, wanted.topic(), growth(image, wanted)));
         } catch (CommandRejectedException refusal) {
             return refused(wanted.topic(), refusal);
         }
@@ -113,6 +117,32 @@ public final class TopicDecisions {
             events.addAll(pinned(MetadataReplay.replay(image, events), id, 0));
         }
         return events;
+    }
+
+    /**
+     * New partitions begin above the leader epochs of a deleted topic of the same name. A consumer keeps its position by name, and only the
+     * epoch tells it that the position is of other records.
+     */
+    private static List<MetadataEvent> aboveDeletedEpochs(
+            MetadataImage image, String name, List<MetadataEvent> events) {
+        Integer deleted = image.topics().deletedEpochs().get(name);
+        if (deleted == null || Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
+            return events;
+        }
+        int present = image.topics()
+                .topic(name)
+                .map(topic -> topic.partitions().size())
+                .orElse(0);
+        TopicImage topic =
+                MetadataReplay.replay(image, events).topics().topic(name).orElseThrow();
+        List<PartitionImage> added =
+                topic.partitions().subList(present, topic.partitions().size());
+        List<MetadataEvent> all = new ArrayList<>(events);
+        all.add(new MetadataEvent.LeaderEpochRaised(
+                topic.id(),
+                added.stream().map(PartitionImage::partition).toList(),
+                added.stream().mapToInt(PartitionImage::leaderEpoch).reduce(deleted + 1, Math::max)));
+        return all;
     }
 
     /** A partition is born with all its replicas in sync; those whose broker is fenced are not. */
