@@ -37,6 +37,9 @@ public final class HeldLogs implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HeldLogs.class);
     private static final String FILE = "held-logs";
     private static final String EPOCH = "epoch ";
+    /** In the place of a state. */
+    private static final String REMOVED = "REMOVED";
+
     private static final int WORDS = 4;
 
     /** How many lines of removed logs the file may hold beyond as many as there are logs. */
@@ -106,9 +109,8 @@ public final class HeldLogs implements AutoCloseable {
             if (words.length != WORDS) {
                 throw new IllegalArgumentException("a line has " + words.length + " words");
             }
-            logs.put(
-                    new TopicIdPartition(Uuid.fromString(words[0]), Integer.parseInt(words[2]), words[1]),
-                    State.valueOf(words[3]));
+            TopicIdPartition id = new TopicIdPartition(Uuid.fromString(words[0]), Integer.parseInt(words[2]), words[1]);
+            logs.compute(id, (same, before) -> words[3].equals(REMOVED) ? null : State.valueOf(words[3]));
         }
         held = Optional.of(logs).filter(unused -> cleanShutdownEpoch < 0 || cleanShutdownEpoch == brokerEpoch);
     }
@@ -136,29 +138,31 @@ public final class HeldLogs implements AutoCloseable {
 
     /** This log has this state now. */
     void put(TopicIdPartition id, State state) {
-        held.filter(logs -> logs.put(id, state) != state).ifPresent(logs -> {
-            if (++lines > 2 * logs.size() + SPARE_LINES) {
-                rewrite(logs);
-            } else {
-                write(path -> Files.writeString(path, line(id, state), StandardOpenOption.APPEND));
-            }
-        });
+        held.filter(logs -> logs.put(id, state) != state).ifPresent(logs -> append(logs, line(id, state.name())));
     }
 
-    /** This log is deleted. Its line may stay: it matters only while the metadata counts on the replica. */
+    /** This log is deleted. */
     void remove(TopicIdPartition id) {
-        held.ifPresent(logs -> logs.remove(id));
+        held.filter(logs -> logs.remove(id) != null).ifPresent(logs -> append(logs, line(id, REMOVED)));
+    }
+
+    private void append(Map<TopicIdPartition, State> logs, String line) {
+        if (++lines > 2 * logs.size() + SPARE_LINES) {
+            rewrite(logs);
+        } else {
+            write(path -> Files.writeString(path, line, StandardOpenOption.APPEND));
+        }
     }
 
     private void rewrite(Map<TopicIdPartition, State> logs) {
         lines = logs.size();
         String text = logs.entrySet().stream()
-                .map(one -> line(one.getKey(), one.getValue()))
+                .map(one -> line(one.getKey(), one.getValue().name()))
                 .collect(Collectors.joining("", EPOCH + brokerEpoch + "\n", ""));
         write(path -> DurableFile.replace(path, StandardCharsets.UTF_8.encode(text)));
     }
 
-    private static String line(TopicIdPartition id, State state) {
+    private static String line(TopicIdPartition id, String state) {
         return id.topicId() + " " + id.topic() + " " + id.partition() + " " + state + "\n";
     }
 

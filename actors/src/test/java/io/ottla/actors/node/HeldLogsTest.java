@@ -38,6 +38,15 @@ class HeldLogsTest {
     }
 
     @Test
+    void aDeletedLogIsNotMissingAfterACrash() {
+        try (HeldLogs held = HeldLogs.read(folder, -1)) {
+            held.remove(SECOND);
+        }
+
+        assertThat(read(-1)).contains(Set.of(FIRST));
+    }
+
+    @Test
     void aLogCountsAsMissingUntilItIsCreatedAnew() {
         try (HeldLogs held = HeldLogs.read(folder, -1)) {
             held.begin(8, Set.of(), Set.of(FIRST, SECOND));

@@ -56,7 +56,7 @@ final class BatchStructure {
         if (context.origin().isClient() && BatchHeader.baseOffset(records, at) != 0) {
             return invalid("the base offset should be 0, not " + BatchHeader.baseOffset(records, at));
         }
-        if (size > config.maxMessageBytes()) {
+        if (isTooLarge(records, at, context, config)) {
             return Optional.of(tooLarge(size, config));
         }
         long crc = BatchHeader.computeCrc(records, at, size);
@@ -64,6 +64,12 @@ final class BatchStructure {
             return corrupt("checksum " + BatchHeader.storedCrc(records, at) + " does not match the content's " + crc);
         }
         return checkMeaning(records, at, context);
+    }
+
+    /** A marker passes any limit, because its transaction could never end. */
+    static boolean isTooLarge(ByteBuffer records, int at, AppendContext context, LogConfig config) {
+        return BatchHeader.sizeInBytes(records, at) > config.maxMessageBytes()
+                && (context.origin().isClient() || !BatchHeader.isControl(records, at));
     }
 
     private static Optional<Rejected> checkMeaning(ByteBuffer records, int at, AppendContext context) {

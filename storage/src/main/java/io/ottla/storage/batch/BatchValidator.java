@@ -138,7 +138,7 @@ public final class BatchValidator {
         long offset = nextOffset;
         for (int at = bytes.position(); at < bytes.limit(); at += BatchHeader.sizeInBytes(bytes, at)) {
             int size = BatchHeader.sizeInBytes(bytes, at);
-            if (size > config.maxMessageBytes()) {
+            if (BatchStructure.isTooLarge(bytes, at, context, config)) {
                 return new Invalid(BatchStructure.tooLarge(size, config));
             }
             BatchHeader.assign(bytes, at, offset, context.leaderEpoch());

@@ -98,6 +98,15 @@ class BatchValidatorTest {
     }
 
     @Test
+    void aMarkerPassesAnyLimitOfSize() {
+        LogConfig tiny = LogConfig.builder().maxMessageBytes(50).build();
+
+        assertThat(refusal(marker(), COORDINATOR, tiny)).isEmpty();
+        assertThat(refusal(marker(), CLIENT, tiny)).contains(Rejection.MESSAGE_TOO_LARGE);
+        assertThat(refusal(data(Compression.NONE), COORDINATOR, tiny)).contains(Rejection.MESSAGE_TOO_LARGE);
+    }
+
+    @Test
     void aMarkerIsNotCompressedWithTheRecordsBeforeIt() {
         ByteBuffer both = ByteBuffer.allocate(1_000)
                 .put(data(Compression.NONE))
