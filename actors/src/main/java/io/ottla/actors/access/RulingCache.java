@@ -13,24 +13,32 @@ final class RulingCache {
     private static final int GROUP_BYTES = 50;
     private static final int MAX_GROUPS_BYTES = 1_000;
 
-    private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
+    private volatile @Nullable Rulings current;
 
     private record Check(Caller caller, Operation operation, Resource resource) {}
 
-    private record Entry(Acls acls, Check check, Optional<Ruling> ruling) {}
+    private record Entry(Check check, Optional<Ruling> ruling) {}
+
+    /** All go with their ACLs, so that no slot keeps an earlier version of those in memory. */
+    private record Rulings(Acls acls, AtomicReferenceArray<@Nullable Entry> slots) {}
 
     /** As {@link AclLookup#decide}. */
     @SuppressWarnings("ReferenceEquality") // Every change of the ACLs makes a new object; equals would scan them.
     Optional<Ruling> decide(Acls acls, Caller caller, Operation operation, Resource resource) {
+        Rulings rulings = current;
+        if (rulings == null || rulings.acls() != acls) {
+            rulings = new Rulings(acls, new AtomicReferenceArray<>(SLOTS));
+            current = rulings;
+        }
         Check check = new Check(caller, operation, resource);
         int slot = Math.floorMod(check.hashCode(), SLOTS);
-        Entry known = entries.get(slot);
-        if (known != null && known.acls() == acls && known.check().equals(check)) {
+        Entry known = rulings.slots().get(slot);
+        if (known != null && known.check().equals(check)) {
             return known.ruling();
         }
         Optional<Ruling> ruling = new AclLookup(acls, caller).decide(operation, resource);
         if (resource.name().length() <= MAX_NAME_LENGTH && hasFewGroups(caller)) {
-            entries.set(slot, new Entry(acls, check, ruling));
+            rulings.slots().set(slot, new Entry(check, ruling));
         }
         return ruling;
     }

@@ -41,7 +41,10 @@ final class CallerEndpoints implements AutoCloseable {
                 MAX_ACTIVE_USERS,
                 principal -> new ClientPair(
                         proxy.settings(), proxy.settings().clients().as(principal), buffers),
-                idle -> blocking.execute(() -> idle.close(Duration.ofMillis(KafkaClients.DELIVERY_TIMEOUT_MS))));
+                idle -> {
+                    tables.clear();
+                    blocking.execute(() -> idle.close(Duration.ofMillis(KafkaClients.DELIVERY_TIMEOUT_MS)));
+                });
         this.expiry = system.scheduler()
                 .scheduleWithFixedDelay(
                         EXPIRY_CHECK,

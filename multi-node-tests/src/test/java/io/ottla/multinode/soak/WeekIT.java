@@ -49,6 +49,7 @@ class WeekIT {
             entry("log.cleaner.delete.retention.ms", "10000"),
             entry("ottla.log.check.interval.ms", "60000"),
             entry("ottla.unclaimed.logs.retention.ms", "20000"),
+            entry("remote.log.index.file.cache.ttl.ms", "20000"),
             entry("ottla.tier.roll.ms", "2000"),
             entry("ottla.tier.state.interval.ms", "5000"),
             entry("offsets.retention.minutes", "1"),
@@ -92,6 +93,7 @@ class WeekIT {
             Folders.delete(folder);
         } finally {
             threads.shutdownNow();
+            objects.grown().forEach(line -> System.out.println("week: grown: " + line));
             System.out.printf("week: %d tenants in %d minutes%n%s%n", tenants.get(), LENGTH.toMinutes(), figures);
         }
     }
@@ -101,10 +103,15 @@ class WeekIT {
                 .with(SHORT_TIMES)
                 .withEnvironment(
                         "OTTLA_NODE_OPTS",
-                        "-Dottla.controller.snapshot-every-events=100 -Dottla.journal.compact-after-bytes=64KiB")
+                        "-Dottla.controller.snapshot-every-events=100 -Dottla.controller.recent-changes=200"
+                                + " -Dottla.journal.compact-after-bytes=64KiB")
                 .with("offsets.topic.num.partitions", "3")
                 .with("transaction.state.log.num.partitions", "3")
                 .with("share.coordinator.state.topic.num.partitions", "3")
+                .with(
+                        "ottla.connect.config",
+                        Folders.write(folder.resolve("connect.properties"), "offset.storage.partitions=3")
+                                .toString())
                 .with("remote.log.storage.system.enable", "true")
                 .with("ottla.tier.url", folder.resolve("store").toUri().toString())
                 // A consumer that is left behind would create its deleted topic again, as on Kafka.

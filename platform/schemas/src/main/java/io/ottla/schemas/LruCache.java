@@ -60,4 +60,10 @@ public final class LruCache<K, V> {
         Weighed<V> removed = entries.remove(key);
         weight -= removed == null ? 0 : removed.weight();
     }
+
+    /** Removes all entries. */
+    public synchronized void clear() {
+        entries.clear();
+        weight = 0;
+    }
 }

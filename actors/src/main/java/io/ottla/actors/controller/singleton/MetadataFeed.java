@@ -1,6 +1,7 @@
 package io.ottla.actors.controller.singleton;
 
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -31,14 +32,11 @@ import java.util.UUID;
  * is a separate actor so that a large image does not delay heartbeats.
  */
 final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
-    /** Changes kept for brokers that lack only those: some megabytes at most. */
-    private static final long MAX_RECENT_CHANGES = 50_000;
-
     private final long epoch;
     private final ClusterGate cluster;
     private final FeedBook book = new FeedBook();
     private final ImagesUnderWay underWay = new ImagesUnderWay();
-    private RecentEvents recent = recentEvents(0);
+    private RecentEvents recent = recentEvents(getContext().getSystem(), 0);
     private MetadataImage image = MetadataImage.EMPTY;
     private long encodedSequenceNr = -1;
     private List<MetadataPart> encodedImage = List.of();
@@ -55,8 +53,8 @@ final class MetadataFeed extends AbstractBehavior<MetadataFeed.Command> {
     }
 
     /** An empty store of what a feed keeps, beginning after this event. */
-    static RecentEvents recentEvents(long after) {
-        return new RecentEvents(after, MAX_RECENT_CHANGES);
+    static RecentEvents recentEvents(ActorSystem<?> system, long after) {
+        return new RecentEvents(after, system.settings().config().getLong("ottla.controller.recent-changes"));
     }
 
     /** What it is told. */

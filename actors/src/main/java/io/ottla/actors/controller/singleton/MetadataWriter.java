@@ -109,7 +109,9 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
     public EventHandler<MetadataImage, MetadataEvent> eventHandler() {
         return (image, event) -> {
             if (recovering) {
-                RecentEvents recent = replayed == null ? MetadataFeed.recentEvents(image.sequenceNr()) : replayed;
+                RecentEvents recent = replayed == null
+                        ? MetadataFeed.recentEvents(context.getSystem(), image.sequenceNr())
+                        : replayed;
                 recent.add(event);
                 replayed = recent;
             }
@@ -157,7 +159,8 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
                         term.nodeId(),
                         image.topics().size(),
                         image.sequenceNr());
-        RecentEvents recent = replayed == null ? MetadataFeed.recentEvents(image.sequenceNr()) : replayed;
+        RecentEvents recent =
+                replayed == null ? MetadataFeed.recentEvents(context.getSystem(), image.sequenceNr()) : replayed;
         recovering = false;
         replayed = null;
         term.feed().tell(new MetadataFeed.Recovered(image, recent));
