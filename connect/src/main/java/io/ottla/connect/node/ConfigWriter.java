@@ -38,6 +38,8 @@ final class ConfigWriter {
         // Brokers keep its state durable, and know it by its start.
         settings.put("transactional.id", "connect-cluster-" + group);
         settings.put("transaction.timeout.ms", TRANSACTION_TIMEOUT_MS);
+        // A request to a hung node must end in time for another attempt.
+        settings.put("request.timeout.ms", 3_000);
         settings.put("max.block.ms", EntryLog.TIMEOUT.toMillis());
     }
 

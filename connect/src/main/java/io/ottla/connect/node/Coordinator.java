@@ -6,6 +6,7 @@ import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.Leases;
+import io.ottla.connect.state.LocalFailures;
 import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Placement;
 import io.ottla.connect.state.Standby;
@@ -50,6 +51,7 @@ public final class Coordinator {
     private final TaskGenerations generations;
     private final GenerationGate gate;
     private final Abilities abilities;
+    private final LocalFailures localFailures;
     private final Supplier<Standby> standby;
     private final Periodic jobs = new Periodic();
     private final ExecutorService events = Threads.pool("connect-events", 4, 10_000);
@@ -71,6 +73,7 @@ public final class Coordinator {
         this.standby = standby;
         this.settings = settings;
         this.self = self;
+        this.localFailures = new LocalFailures(self);
         this.internalTopics = internalTopics;
         this.workers = workers;
         transactional = connector -> settings.isExactlyOnce()
@@ -181,8 +184,19 @@ public final class Coordinator {
         if (!connectors.isEmpty()) {
             abilities.plugins().noticeRemovals();
         }
+        long nowMs = System.currentTimeMillis();
+        Set<String> failing = localFailures.find(
+                connectors,
+                unit -> internalTopics.board().status(unit, nowMs),
+                internalTopics.placement()::lastRestart,
+                Threads.nowMs());
+        failing.stream()
+                .filter(name -> !lacking.contains(name))
+                .forEach(name -> log.warn(
+                        "connector {} leaves this node for an hour: its tasks keep failing here, and work on another node",
+                        name));
         lacking = connectors.stream()
-                .filter(connector -> !abilities.canRun(connector.config()))
+                .filter(connector -> failing.contains(connector.name()) || !abilities.canRun(connector.config()))
                 .map(StoredConnector::name)
                 .collect(Collectors.toSet());
     }

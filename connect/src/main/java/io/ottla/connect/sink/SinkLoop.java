@@ -44,7 +44,8 @@ public final class SinkLoop {
     private final Consumer<byte[], byte[]> consumer;
     private final SinkPartitions partitions;
     private final SinkLag lags;
-    private final long startedMs = PluginTimer.nowMs();
+    private long firstPutMs = Long.MAX_VALUE;
+    private long earlyCommitMs = Long.MIN_VALUE;
     private long putMs = PluginTimer.nowMs();
     private long delayMs = POLL_MS;
     private boolean arriving;
@@ -178,10 +179,14 @@ public final class SinkLoop {
             if (!partitions.hasFlushed()) {
                 control.await(context.takeDelayMs());
             }
-        } else if (control.isRetry()
-                && !partitions.batch().isSuspected()
-                && PluginTimer.nowMs() - startedMs < scope.worker().commitIntervalMs()) {
-            context.requestCommit();
+        } else if (control.isRetry() && !partitions.batch().isSuspected()) {
+            // The pauses grow, because a commit may cost a file.
+            long nowMs = PluginTimer.nowMs();
+            firstPutMs = Math.min(firstPutMs, nowMs);
+            if (nowMs >= earlyCommitMs && nowMs - firstPutMs < scope.worker().commitIntervalMs()) {
+                earlyCommitMs = nowMs + (nowMs - firstPutMs) / 4;
+                context.requestCommit();
+            }
         }
     }
 
@@ -217,6 +222,7 @@ public final class SinkLoop {
         long unfetched = partitions.hasShare() ? lags.measure(assigned, arriving) : SinkLag.UNKNOWN;
         long nowMs = PluginTimer.nowMs();
         partlyBlocked = unfetched == SinkLag.LEADERLESS
+                || partitions.isCircling()
                 || lags.transactions()
                         .since(nowMs - scope.connector().stallMs() / 2)
                         .isPresent();
@@ -224,9 +230,11 @@ public final class SinkLoop {
                 unfetched < 0 ? SinkLag.UNKNOWN : unfetched + partitions.batch().size();
         scope.meter().lag(lag);
         arriving = false;
-        caughtUp = lag == 0;
+        caughtUp = lag == 0 && !partitions.isCircling();
         if (!partitions.hasShare()) {
             scope.pulse().waitsFor("it has no partitions from its consumer group; check that its topics exist");
+        } else if (partitions.isCircling()) {
+            scope.pulse().waitsFor("the plugin keeps asking for the same records again; check its target");
         } else if (lag == SinkLag.UNKNOWN) {
             scope.pulse().waitsFor("its lag is unknown; check that its partitions have leaders");
         } else {

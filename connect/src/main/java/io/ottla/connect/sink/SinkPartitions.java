@@ -3,6 +3,7 @@ package io.ottla.connect.sink;
 import static java.util.Objects.requireNonNullElse;
 
 import io.ottla.connect.offsets.state.SinkProgress;
+import io.ottla.connect.state.Rewinds;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.TaskMeter;
 import io.ottla.connect.task.TaskScope;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class SinkPartitions implements ConsumerRebalanceListener {
     private static final Logger log = LoggerFactory.getLogger(SinkPartitions.class);
     private final SinkProgress<TopicPartition> progress = new SinkProgress<>();
+    private final Rewinds<TopicPartition> rewinds = new Rewinds<>();
     private final SinkBatch batch;
     private final boolean buffers;
     private final TaskScope scope;
@@ -77,7 +79,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
             throw rebalanceFailure;
         }
         if (joined && !joinedBefore) {
-            new SubscriptionCheck(scope, consumer).rebalanceIfATopicIsUnread();
+            new SubscriptionCheck(scope, consumer).rebalanceIfAPartitionIsUnread();
         }
         return records;
     }
@@ -137,6 +139,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private void applySeeks() {
         context.seeks.forEach((partition, offset) -> {
             if (context.assigned.contains(partition) && context.seeks.remove(partition, offset)) {
+                rewinds.seek(
+                        partition, offset, progress.delivered().getOrDefault(partition, offset), PluginTimer.nowMs());
                 seek(partition, offset);
             }
         });
@@ -225,6 +229,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         finished(began, error);
         offsets.forEach((partition, offset) -> {
             if (error == null && progress.commit(partition, offset.offset())) {
+                rewinds.forget(partition);
                 scope.pulse().commitStep();
             }
         });
@@ -258,6 +263,7 @@ final class SinkPartitions implements ConsumerRebalanceListener {
             for (TopicPartition partition : open) {
                 progress.remove(partition);
                 batch.remove(partition);
+                rewinds.forget(partition);
             }
             close(open);
             context.paused.removeAll(open);
@@ -303,6 +309,11 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     /** Whether the group has given the task its share, which may be empty. */
     boolean hasShare() {
         return member;
+    }
+
+    /** Whether the plugin has lately asked for the same records once more. */
+    boolean isCircling() {
+        return rewinds.repeatedSince(PluginTimer.nowMs() - scope.connector().stallMs() / 2);
     }
 
     /** Whether a flush of this run has succeeded. */

@@ -16,11 +16,14 @@ final class Spread {
     private final BiPredicate<String, String> canRun;
     private final Map<String, Integer> load = new HashMap<>();
     private final Comparator<String> byLoad = Comparator.comparingInt(this::load);
+    private final Map<Share, Integer> shares = new HashMap<>();
     private final Map<Unit, Optional<String>> unplaced = new LinkedHashMap<>();
     private final Map<Unit, String> settled = new LinkedHashMap<>();
 
     /** If the two nodes differ, the first stops the unit and hands it to the second. */
     record Move(Unit unit, String from, String to) {}
+
+    private record Share(String node, String connector) {}
 
     /** {@code canRun} takes a node and a connector. */
     Spread(List<String> nodes, BiPredicate<String, String> canRun) {
@@ -42,7 +45,7 @@ final class Spread {
     }
 
     void owned(Unit unit, String owner, String next) {
-        load.merge(next, 1, Integer::sum);
+        count(next, unit, 1);
         if (owner.equals(next)) {
             settled.put(unit, owner);
         }
@@ -53,20 +56,27 @@ final class Spread {
         List<Move> moves = new ArrayList<>();
         unplaced.forEach((unit, owner) -> {
             List<String> able = able(unit);
-            String to = Collections.min(able.isEmpty() ? nodes : able, byLoad);
-            load.merge(to, 1, Integer::sum);
+            String to = Collections.min(able.isEmpty() ? nodes : able, byLoadThenShare(unit));
+            count(to, unit, 1);
             moves.add(new Move(unit, owner.orElse(to), to));
         });
         settled.keySet().removeIf(unit -> newcomer(unit, isNewTo).isEmpty());
         while (!settled.isEmpty()) {
-            Unit unit = Collections.max(settled.entrySet(), Map.Entry.comparingByValue(byLoad))
+            Unit unit = Collections.max(
+                            settled.entrySet(),
+                            Map.Entry.<Unit, String>comparingByValue(byLoad)
+                                    .thenComparingInt(one -> share(one.getValue(), one.getKey())
+                                            - share(
+                                                    newcomer(one.getKey(), isNewTo)
+                                                            .orElseThrow(),
+                                                    one.getKey())))
                     .getKey();
             String from = settled.getOrDefault(unit, "");
             String to = newcomer(unit, isNewTo).orElseThrow();
             settled.remove(unit);
             if (load(from) - load(to) > 1) {
-                load.merge(from, -1, Integer::sum);
-                load.merge(to, 1, Integer::sum);
+                count(from, unit, -1);
+                count(to, unit, 1);
                 moves.add(new Move(unit, from, to));
             }
         }
@@ -76,7 +86,7 @@ final class Spread {
     private Optional<String> newcomer(Unit unit, BiPredicate<String, String> isNewTo) {
         return able(unit).stream()
                 .filter(node -> isNewTo.test(node, unit.connector()))
-                .min(byLoad);
+                .min(byLoadThenShare(unit));
     }
 
     private List<String> able(Unit unit) {
@@ -87,5 +97,19 @@ final class Spread {
 
     private int load(String node) {
         return load.getOrDefault(node, 0);
+    }
+
+    /** Among equally loaded nodes, a connector's tasks go apart. */
+    private Comparator<String> byLoadThenShare(Unit unit) {
+        return byLoad.thenComparingInt(node -> share(node, unit));
+    }
+
+    private int share(String node, Unit unit) {
+        return shares.getOrDefault(new Share(node, unit.connector()), 0);
+    }
+
+    private void count(String node, Unit unit, int change) {
+        load.merge(node, change, Integer::sum);
+        shares.merge(new Share(node, unit.connector()), change, Integer::sum);
     }
 }

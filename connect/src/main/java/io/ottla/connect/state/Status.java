@@ -58,6 +58,15 @@ public record Status(State state, @Nullable String trace, String version, Map<St
                 "last_error", Objects.toString(trace, "").lines().findFirst().orElse(""));
     }
 
+    long restarts() {
+        return number("restarts").orElse(0L);
+    }
+
+    /** Whether the task has handled any record on its node. */
+    boolean hasRecords() {
+        return number("records").orElse(0L) > 0;
+    }
+
     Status withoutLag() {
         return edited(fields -> fields.remove("lag"));
     }

@@ -20,6 +20,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -191,6 +194,21 @@ class ConnectorsIT {
         api.expect(200, "PUT", "/connectors/growing/config", added.sink("topics=old,added"));
         added.awaitSink("a", "a");
         api.awaitHealthy("growing");
+    }
+
+    @Test
+    void readsAPartitionThatWasAddedJustBeforeItsWorkerDied() throws IOException {
+        FileCopy copy = running("widened");
+        api.create("widening", copy.sink());
+        awaitOffset("widening", "kafka_offset", 1);
+        try (Admin admin = JavaClients.admin(copy.bootstrap());
+                Producer<String, String> producer = JavaClients.producer(copy.bootstrap(), Map.of())) {
+            JavaClients.get(admin.createPartitions(Map.of("widened", NewPartitions.increaseTo(2)))
+                    .all());
+            JavaClients.get(producer.send(new ProducerRecord<>("widened", 1, null, "a")));
+        }
+        Workers.kill9(NODE.process());
+        copy.awaitSink("a", "a");
     }
 
     @Test
