@@ -73,6 +73,11 @@ public final class Links {
                         "keeper.history." + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /** Whether a link's mirrors have their own cleanup policy. */
+    public static boolean keepsPolicy(MetadataImage image, String link) {
+        return image.config(resource(link)).getOrDefault(KEEP, "").contains("cleanup.policy");
+    }
+
     /** A topic's settings for its replicas. A mirror has no retention of its own unless it keeps one (safety rule L13). */
     public static Map<String, String> replicaSettings(MetadataImage image, TopicImage topic) {
         Map<String, String> settings = new HashMap<>(image.config(ConfigResource.topic(topic.name())));

@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.connect.mirror.RemoteClusterUtils;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -160,30 +163,100 @@ class FlowTest {
         assertThat(result(targetAdmin.listTopics().names())).noneMatch(topic -> topic.contains("self"));
     }
 
-    private Mirror start(String alias, OttlaCluster from) {
-        Mirror mirror = Mirror.start(
+    @Test
+    void aCopyOfTwoSourcesGivesAGroupTheLowerOffset() {
+        create("both");
+        write("both", 0, 50);
+        soon(() -> result(sourceAdmin
+                .alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("both", 0), new OffsetAndMetadata(20)))
+                .all()));
+        // Both aliases are of one cluster, so each flow copies all 50 records.
+        start(
+                "both",
+                SOURCE,
                 Map.of(
                         "clusters",
-                        alias + ",there",
-                        alias + ".bootstrap.servers",
-                        from.bootstrapServers(),
-                        "there.bootstrap.servers",
-                        TARGET.bootstrapServers(),
-                        alias + "->there.enabled",
+                        "both,twin,there",
+                        "twin.bootstrap.servers",
+                        SOURCE.bootstrapServers(),
+                        "twin->there.enabled",
                         "true",
-                        "topics",
-                        alias + ".*",
-                        "offset.storage.partitions",
-                        "3",
-                        "sync.topic.configs.enabled",
-                        "false",
-                        "emit.checkpoints.interval.seconds",
-                        "1",
-                        "sync.group.offsets.enabled",
-                        "true",
-                        "sync.group.offsets.interval.seconds",
-                        "1"),
-                List.of());
+                        "offset-syncs.topic.location",
+                        "target",
+                        "replication.policy.class",
+                        "org.apache.kafka.connect.mirror.IdentityReplicationPolicy"));
+        soon(() -> assertThat(result(targetAdmin.listTopics().names())).contains("both"));
+        soon(() -> assertThat(read(target, "both")).hasSize(100));
+        byte unread = read(source, "both").stream()
+                .filter(record -> record.offset() == 20)
+                .findFirst()
+                .orElseThrow()
+                .value()[0];
+        long first = read(target, "both").stream()
+                .filter(record -> record.value()[0] == unread)
+                .findFirst()
+                .orElseThrow()
+                .offset();
+
+        soon(() -> assertThat(
+                        result(targetAdmin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata()))
+                .containsEntry(new TopicPartition("both", 0), new OffsetAndMetadata(first)));
+    }
+
+    @Test
+    void aCopyGivesUpAShortRetentionLongBeforeTheNextSyncOfSettings() {
+        result(sourceAdmin
+                .createTopics(List.of(new NewTopic("purged", 1, (short) 1).configs(Map.of("retention.ms", "1000"))))
+                .all());
+        start("purged", SOURCE, Map.of("sync.topic.configs.enabled", "true"));
+        soon(() -> assertThat(retention("purged.purged")).isEqualTo("1000"));
+
+        for (String longer : List.of("2000000", "3000000")) {
+            var change = new AlterConfigOp(new ConfigEntry("retention.ms", longer), AlterConfigOp.OpType.SET);
+            result(sourceAdmin
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "purged"), List.of(change)))
+                    .all());
+            soon(() -> assertThat(retention("purged.purged")).isEqualTo(longer));
+        }
+    }
+
+    private String retention(String copy) {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, copy);
+        return result(targetAdmin.describeConfigs(List.of(topic)).all())
+                .get(topic)
+                .get("retention.ms")
+                .value();
+    }
+
+    private Mirror start(String alias, OttlaCluster from) {
+        return start(alias, from, Map.of());
+    }
+
+    private Mirror start(String alias, OttlaCluster from, Map<String, String> more) {
+        Map<String, String> file = new HashMap<>(Map.of(
+                "clusters",
+                alias + ",there",
+                alias + ".bootstrap.servers",
+                from.bootstrapServers(),
+                "there.bootstrap.servers",
+                TARGET.bootstrapServers(),
+                alias + "->there.enabled",
+                "true",
+                "topics",
+                alias + ".*",
+                "offset.storage.partitions",
+                "3",
+                "sync.topic.configs.enabled",
+                "false",
+                "emit.checkpoints.interval.seconds",
+                "1",
+                "sync.group.offsets.enabled",
+                "true",
+                "sync.group.offsets.interval.seconds",
+                "1"));
+        file.putAll(more);
+        Mirror mirror = Mirror.start(file, List.of());
         mirrors.add(mirror);
         return mirror;
     }

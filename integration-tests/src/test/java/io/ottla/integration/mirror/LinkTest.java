@@ -306,6 +306,39 @@ class LinkTest {
     }
 
     @Test
+    void aPausedMirrorOfARecreatedTopicClaimsNoLagOfZeroAndAcceptsNoLoss() {
+        mirror("anew");
+        WEST.act("anew", "pause");
+        result(EAST.admin.deleteTopics(List.of("anew")).all());
+        EAST.create("anew", "x");
+
+        soon(() -> assertThat(WEST.act("anew", "failover?validate_only=true"))
+                .contains("what it would lose is unknown", "its source was recreated"));
+        assertThat(WEST.attempt("anew", "resume?accept_loss=true").toString()).contains("was recreated");
+        WEST.awaitRecords("anew", "0:a");
+    }
+
+    @Test
+    void aMirrorFollowsASourceThatHasStoppedCompactingDuringAPause() {
+        mirror("uncompacted");
+        EAST.configure("uncompacted", "cleanup.policy", "compact");
+        WEST.awaitRounds("uncompacted", EAST);
+        WEST.act("uncompacted", "pause");
+        EAST.configure("uncompacted", "cleanup.policy", "delete");
+        EAST.write("uncompacted", "b");
+
+        WEST.act("uncompacted", "resume");
+
+        WEST.awaitRecords("uncompacted", "0:a", "1:b");
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "uncompacted");
+        assertThat(result(WEST.admin.describeConfigs(List.of(topic)).all())
+                        .get(topic)
+                        .get("cleanup.policy")
+                        .value())
+                .isEqualTo("delete");
+    }
+
+    @Test
     void anExistingTopicIsRefusedByNameAndTheOthersGoOn() {
         EAST.create("taken", "east");
         EAST.create("taken-not", "a");

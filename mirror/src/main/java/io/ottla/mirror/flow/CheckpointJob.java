@@ -43,6 +43,7 @@ final class CheckpointJob extends FlowJob {
     private final Map<Key, Long> given = new HashMap<>();
 
     private final EpochEnds epochEnds = new EpochEnds(source);
+    private final SiblingCheckpoints siblings = new SiblingCheckpoints(flow, target);
     private Set<String> shares = Set.of();
     private String topicId = "";
     private @Nullable Clients clients;
@@ -86,6 +87,9 @@ final class CheckpointJob extends FlowJob {
         written.forEach((key, checkpoint) -> given.putIfAbsent(key, checkpoint.downstreamOffset()));
         var copies = target.topics(name -> true);
         topicId = sameTopic(copies, flow.rules().checkpointTopic(), topicId);
+        if (commit) {
+            siblings.catchUp(copies.keySet());
+        }
         Map<String, String> sourceIds = new HashMap<>();
         source.topics(flow.rules()::copies).forEach((name, original) -> sourceIds.put(name, Cluster.topicId(original)));
         epochEnds.newRound(sourceIds);
@@ -219,10 +223,13 @@ final class CheckpointJob extends FlowJob {
         Map<TopicPartition, OffsetAndMetadata> forward = new HashMap<>();
         for (Checkpoint checkpoint : checkpoints) {
             OffsetAndMetadata offset = present.get(checkpoint.topicPartition());
+            List<Long> others = siblings.of(group, checkpoint.topicPartition());
+            long due = others.stream().reduce(checkpoint.downstreamOffset(), Math::min);
             if (offset == null
-                    || offset.offset() < checkpoint.downstreamOffset()
-                    || isVoid(checkpoint, offset.offset())) {
-                forward.put(checkpoint.topicPartition(), checkpoint.offsetAndMetadata());
+                    || offset.offset() < due
+                    || isVoid(checkpoint, offset.offset())
+                    || (offset.offset() > due && isOfOneSource(checkpoint, others, offset.offset()))) {
+                forward.put(checkpoint.topicPartition(), new OffsetAndMetadata(due, checkpoint.metadata()));
             }
         }
         try {
@@ -237,6 +244,14 @@ final class CheckpointJob extends FlowJob {
         } catch (UnknownMemberIdException | GroupNotEmptyException e) {
             // The group has members on the target, and they own its offsets.
         }
+    }
+
+    /** Whether a flow has committed this offset before it knew of the others that write the same copy. */
+    private boolean isOfOneSource(Checkpoint own, List<Long> others, long present) {
+        return !others.isEmpty()
+                && (others.contains(present)
+                        || present == own.downstreamOffset()
+                        || present == given.getOrDefault(new Key(own.consumerGroupId(), own.topicPartition()), -1L));
     }
 
     /** Whether the group has a higher offset from this flow, and the target has since lost the records that it was for. */

@@ -3,7 +3,10 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.link.admin.LinkAdmin;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +29,14 @@ import org.slf4j.LoggerFactory;
 final class TopicJob extends FlowJob {
     private static final Logger LOG = LoggerFactory.getLogger(TopicJob.class);
 
-    /** The ids of the copies whose settings were synced. A broker creates a missing copy with its defaults. */
+    /** The ids of the originals and copies whose settings were synced. A broker creates a missing copy with its defaults. */
     private final Map<String, String> synced = new HashMap<>();
 
     /** The settings that each copy was last given. */
     private final Map<String, Map<String, String>> copied = new HashMap<>();
+
+    private static final Duration WATCH = Duration.ofSeconds(2);
+    private static final int WATCH_MS_PER_TOPIC = 10;
 
     private String sourceId = "";
     private boolean started;
@@ -70,6 +76,7 @@ final class TopicJob extends FlowJob {
         synced.keySet().retainAll(copies.keySet());
         copied.keySet().retainAll(copies.keySet());
         boolean syncsConfigs = settings.interval("sync.topic.configs", 600).isPresent();
+        Set<String> changed = withOtherDeletions(originals.keySet());
         originals.forEach((name, original) -> {
             if (flow.rules().loops(name)) {
                 flow.problems()
@@ -83,12 +90,35 @@ final class TopicJob extends FlowJob {
             if (refresh) {
                 flow.problems().attempt("topic " + name, () -> grow(original, remote, copy));
             }
-            if (copy != null
-                    && syncsConfigs
-                    && (!Cluster.topicId(copy).equals(synced.put(remote, Cluster.topicId(copy))) || configs)) {
-                flow.problems().attempt("settings of " + name, () -> syncConfig(name, remote));
+            if (copy != null && syncsConfigs) {
+                String ids = Cluster.topicId(original) + " " + Cluster.topicId(copy);
+                if (!ids.equals(synced.put(remote, ids)) || configs || changed.contains(name)) {
+                    flow.problems().attempt("settings of " + name, () -> syncConfig(name, remote));
+                }
             }
         });
+    }
+
+    /**
+     * The topics whose policy or retention has changed since their copies took them. Those cannot wait for the interval, because a copy
+     * would delete new records that its source keeps.
+     */
+    private Set<String> withOtherDeletions(Set<String> originals) {
+        Map<String, Map<String, String>> watched = new HashMap<>();
+        originals.forEach(name -> watched.put(
+                name, TopicRules.deleting(copied.getOrDefault(flow.rules().remote(name), Map.of()))));
+        watched.values().removeIf(Map::isEmpty);
+        if (watched.isEmpty()
+                || !hasElapsed("deletions", WATCH.plusMillis((long) WATCH_MS_PER_TOPIC * watched.size()))) {
+            return Set.of();
+        }
+        Set<String> changed = new HashSet<>();
+        new LinkAdmin(source.admin()).describe("", watched.keySet()).values().forEach((name, config) -> {
+            if (!TopicRules.deleting(flow.rules().wanted(config)).equals(watched.get(name))) {
+                changed.add(name);
+            }
+        });
+        return changed;
     }
 
     private void grow(TopicDescription original, String remote, @Nullable TopicDescription copy) {

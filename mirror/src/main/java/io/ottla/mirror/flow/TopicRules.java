@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -43,6 +44,7 @@ final class TopicRules implements AutoCloseable {
     /** Where a topic's old segments lie is each cluster's own matter. */
     private static final Pattern TIERING = Pattern.compile("remote\\..*|local\\.retention\\..*");
 
+    private static final String POLICY = "cleanup.policy";
     private static final Map<String, String> USUAL_RETENTION =
             Map.of("retention.ms", "604800000", "retention.bytes", "-1");
 
@@ -151,7 +153,7 @@ final class TopicRules implements AutoCloseable {
                 changes.add(new AlterConfigOp(new ConfigEntry(present.name(), value), AlterConfigOp.OpType.SET));
             } else if (value == null
                     && original != null
-                    && isCopied(original)
+                    && (isCopied(original) || Objects.equals(present.value(), copied.get(present.name())))
                     && !isBrokersRetention(original)
                     && present.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
                 changes.add(new AlterConfigOp(present, AlterConfigOp.OpType.DELETE));
@@ -161,6 +163,14 @@ final class TopicRules implements AutoCloseable {
                 .filter(original -> !mayBeOwn(original, target, copied))
                 .forEach(original -> changes.add(new AlterConfigOp(original, AlterConfigOp.OpType.SET)));
         return changes;
+    }
+
+    /** Of a copy's settings, those by which it deletes records. */
+    static Map<String, String> deleting(Map<String, String> settings) {
+        Map<String, String> found = new HashMap<>(settings);
+        found.keySet().removeIf(name -> !name.equals(POLICY) && !USUAL_RETENTION.containsKey(name));
+        found.remove(POLICY, "delete");
+        return found;
     }
 
     /** The retention settings in which the copy stays below the source's brokers, because an operator may have set them. */
@@ -208,7 +218,9 @@ final class TopicRules implements AutoCloseable {
                 && !entry.isSensitive()
                 && !REMOVED_SETTINGS.contains(entry.name())
                 && !TIERING.matcher(entry.name()).matches()
-                && entry.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
+                // Under another policy the copy would remove records that the source keeps.
+                && (entry.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
+                        || entry.name().equals(POLICY))
                 && configs.shouldReplicateConfigProperty(entry.name());
     }
 

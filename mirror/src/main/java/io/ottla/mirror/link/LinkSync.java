@@ -95,17 +95,23 @@ public final class LinkSync {
         selected.removeIf(topic -> mirrors.containsKey(topic) || failedOver.contains(topic));
         // A new mirror must not inherit the promote of a deleted one whose source is still frozen.
         selected.removeAll(Notes.PROMOTE.read(link).keySet());
+        Set<String> names = new HashSet<>(mirrors.keySet());
         if (link.findsTopics()) {
             if (!Collections.disjoint(selected, target.topicNames())) {
                 // This cluster has the originals of these, so they are no problem.
                 selected.removeAll(topics.copiedFromHere(source.mirroredFrom(target.clusterId())));
             }
-            topics.create(topics.plan(selected));
+            var plan = topics.plan(selected);
+            topics.create(plan);
+            // The groups' offsets must wait for the new mirrors too (safety rule L16).
+            plan.keySet().stream()
+                    .filter(topic -> !topics.problems().containsKey(topic))
+                    .forEach(names::add);
             topics.noteBegun();
         }
 
         // Read again: connecting can take long, and a topic that has failed over must keep its settings.
-        Collection<MirrorTopic> all = target.mirrors(mirrors.keySet()).values();
+        Collection<MirrorTopic> all = target.mirrors(names).values();
         List<MirrorTopic> active = new ArrayList<>(all);
         active.removeIf(mirror -> !mirror.is(MirrorState.MIRRORING));
         Set<String> unchanged = topics.update(active).keySet();

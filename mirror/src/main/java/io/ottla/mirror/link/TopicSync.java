@@ -168,9 +168,7 @@ public final class TopicSync {
             TopicDescription original = originals.get(mirror.name());
             if (original != null && !mirror.isCopyOf(original)) {
                 originals.remove(mirror.name());
-                problems.put(
-                        mirror.name(),
-                        "the source topic was recreated: fail the mirror over, or delete it to copy the new topic");
+                problems.put(mirror.name(), MirrorTopic.RECREATED);
             } else if (original != null
                     && original.partitions().size() > mirror.partitions().size()) {
                 grown.put(mirror.name(), partitionCount(original));
@@ -216,7 +214,7 @@ public final class TopicSync {
         return copied;
     }
 
-    /** Reports the paused mirrors whose sources have grown. */
+    /** Reports the paused mirrors whose sources have grown or were recreated. */
     void checkPaused(List<MirrorTopic> paused) {
         Map<String, TopicDescription> originals =
                 source.topics(MirrorTopic.namesOf(paused)).values();
@@ -225,6 +223,8 @@ public final class TopicSync {
             if (original != null && mirror.isCopyOf(original)) {
                 mirror.missingPartitions(original.partitions().size())
                         .ifPresent(reason -> problems.put(mirror.name(), reason));
+            } else if (original != null) {
+                problems.put(mirror.name(), MirrorTopic.RECREATED);
             }
         }
     }

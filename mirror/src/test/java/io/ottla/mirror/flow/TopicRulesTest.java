@@ -95,9 +95,30 @@ class TopicRulesTest {
         assertThat(rules.keptShorter(source, copy, Map.of())).containsExactly("retention.ms");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "cleanup.policy, delete, compact, SET delete",
+        "cleanup.policy, compact, delete, SET compact",
+        "delete.retention.ms, 86400000, 5000, DELETE 5000",
+        "delete.retention.ms, 86400000, 7000, ''"
+    })
+    void aSettingOfATopicThatFallsBackToTheBrokersFileLeavesTheCopy(
+            String name, String inFile, String present, String change) {
+        Config source = setting(name, ConfigSource.STATIC_BROKER_CONFIG, inFile);
+        Config copy = setting(name, ConfigSource.DYNAMIC_TOPIC_CONFIG, present);
+        assertThat(rules.changes(source, copy, Map.of(name, "5000")).stream()
+                        .map(each -> each.opType() + " " + each.configEntry().value())
+                        .collect(Collectors.joining()))
+                .isEqualTo(change);
+    }
+
     private static Config retention(ConfigSource source, String value) {
-        return new Config(List.of(new ConfigEntry(
-                "retention.ms", value, source, false, false, List.of(), ConfigEntry.ConfigType.LONG, "")));
+        return setting("retention.ms", source, value);
+    }
+
+    private static Config setting(String name, ConfigSource source, String value) {
+        return new Config(List.of(
+                new ConfigEntry(name, value, source, false, false, List.of(), ConfigEntry.ConfigType.LONG, "")));
     }
 
     @Test

@@ -162,6 +162,7 @@ final class SourceLane {
                 } else {
                     // The keeper reports a source that refuses its settings. The mirror's own then count.
                     partition.tombstonesMs = found == null ? OptionalLong.empty() : SourceResponses.tombstonesMs(found);
+                    partition.keepsAll = found != null && SourceResponses.keepsAll(found);
                     partition.settingsReadAtMs = OptionalLong.of(context.nowMs());
                 }
             }
@@ -246,7 +247,12 @@ final class SourceLane {
             boolean anyRecords) {
         MemoryRecords records = SourceResponses.records(data);
         SourceAnswer batches = new SourceAnswer.Batches(
-                records, data.logStartOffset(), data.highWatermark(), partition.leaderEpoch, partition.tombstonesMs);
+                records,
+                data.logStartOffset(),
+                data.highWatermark(),
+                partition.leaderEpoch,
+                partition.tombstonesMs,
+                partition.keepsAll);
         // A partition for which the response had no room keeps its place at the front.
         boolean crowdedOut = anyRecords && data.highWatermark() > partition.position.offset();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {

@@ -3,6 +3,7 @@ package io.ottla.protocol.mirror;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.metadata.Links;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.Partition;
@@ -71,8 +72,14 @@ public final class SourceLinks implements SourceFeeds {
                             this, forMirror(mirror, handle.id().topicPartition().topic(), answer), followsCuts)));
         }
 
-        private SourceAnswer forMirror(MirrorImage mirror, String topic, SourceAnswer answer) {
-            if (!Links.keepsRetention(context.metadata().image(), mirror.link(), topic)) {
+        private SourceAnswer forMirror(MirrorImage mirror, String topic, SourceAnswer told) {
+            MetadataImage image = context.metadata().image();
+            SourceAnswer answer = told instanceof SourceAnswer.Batches all
+                            && all.keepsAll()
+                            && Links.keepsPolicy(image, mirror.link())
+                    ? all.forOwnPolicy()
+                    : told;
+            if (!Links.keepsRetention(image, mirror.link(), topic)) {
                 return answer;
             }
             if (answer instanceof SourceAnswer.OutOfRange range) {

@@ -46,6 +46,9 @@ final class SourcePartition {
     /** How long the source keeps a tombstone; empty if it does not compact. */
     OptionalLong tombstonesMs = OptionalLong.empty();
 
+    /** Whether the source has told that it does not compact. */
+    boolean keepsAll;
+
     OptionalLong settingsReadAtMs = OptionalLong.empty();
 
     private long sourceEnd;

@@ -83,6 +83,14 @@ final class SourceResponses {
                 : OptionalLong.empty();
     }
 
+    /** Whether the topic has told a policy without compaction. */
+    static boolean keepsAll(DescribeConfigsResult topic) {
+        return tombstonesMs(topic).isEmpty()
+                && topic.configs().stream()
+                        .anyMatch(config ->
+                                config.name().equals(TopicConfig.CLEANUP_POLICY_CONFIG) && config.value() != null);
+    }
+
     /** Leaves out the partitions with errors. */
     static Map<TopicPartition, Long> offsets(ListOffsetsResponseData response) {
         Map<TopicPartition, Long> found = new HashMap<>();

@@ -39,7 +39,7 @@ public final class SessionAggregate extends WindowAggregate {
         Object sum = fold.initial();
         var near = byEnd(sessions.findSessions(record.key(), start - gap, start + gap));
         for (var row : near) {
-            if (!isMerged(row.key.window(), near)) {
+            if (!out.context.task().keepsUncommittedWrites() || !isMerged(row.key.window(), near)) {
                 sum = Objects.requireNonNull(fold.merger()).apply(record.key(), sum, out.format.valueOf(row.value));
             }
             start = Math.min(start, row.key.window().start());

@@ -156,8 +156,30 @@ class MirrorLeaderTest {
     @Test
     void judgesMissedTombstonesByTheSourcesSettingsToo() {
         site.advance(TOMBSTONES_MS / 10);
-        answer(new SourceAnswer.Batches(batch(5, 1).records(), 0, 6, 1, OptionalLong.of(1_000)));
+        answer(new SourceAnswer.Batches(batch(5, 1).records(), 0, 6, 1, OptionalLong.of(1_000), false));
         expect("STALE", 3);
+    }
+
+    @Test
+    void aCompactedMirrorTakesNoRecordOfASourceThatKeepsAll() {
+        SourceAnswer.Batches plain =
+                new SourceAnswer.Batches(batch(3, 1).records(), 0, 4, 1, OptionalLong.empty(), true);
+        answer(plain);
+        expect("MIRRORING", 3);
+
+        site.advance(1_000);
+        answer(plain.forOwnPolicy());
+        expect("MIRRORING", 4);
+    }
+
+    @Test
+    void onlyAnOperatorDropsWhatTheMirrorKeepsByItsOwnRetention() {
+        site.answer(new SourceAnswer.OutOfRange(10, 20, true), true);
+        settle();
+
+        expect("GAP", 3);
+        assertThat(controller.mirror().partition(0).trouble().orElseThrow().reason())
+                .contains("drop the 3 older offsets");
     }
 
     @Test

@@ -103,6 +103,15 @@ public final class FlowSettings {
         return new FlowSettings(target, source, file);
     }
 
+    /** The file's other flows that copy to the same target. */
+    public List<FlowSettings> siblings() {
+        return MirrorFile.list(file.getOrDefault("clusters", "")).stream()
+                .filter(other -> !other.equals(source) && !other.equals(target))
+                .map(other -> new FlowSettings(other, target, file))
+                .filter(FlowSettings::copies)
+                .toList();
+    }
+
     public boolean copies() {
         return flag("enabled", false);
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -227,7 +228,23 @@ public record LinkAdmin(Admin admin) {
 
     /** The high watermarks of all partitions of the topics that exist. One without a leader is not waited for: its end is -1. */
     public Map<TopicPartition, Long> allEnds(Collection<String> topics) {
-        Answers<String, TopicDescription> described = topics(topics);
+        return allEnds(topics(topics));
+    }
+
+    /** The same for the originals of these mirrors. A topic that was recreated is no original, and is given to the listener. */
+    public Map<TopicPartition, Long> endsOfOriginals(Collection<MirrorTopic> mirrors, Consumer<MirrorTopic> recreated) {
+        Answers<String, TopicDescription> described = topics(MirrorTopic.namesOf(mirrors));
+        for (MirrorTopic mirror : mirrors) {
+            TopicDescription found = described.values().get(mirror.name());
+            if (found != null && !mirror.isCopyOf(found)) {
+                described.values().remove(mirror.name());
+                recreated.accept(mirror);
+            }
+        }
+        return allEnds(described);
+    }
+
+    private Map<TopicPartition, Long> allEnds(Answers<String, TopicDescription> described) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         described.failures().values().removeIf(UnknownTopicOrPartitionException.class::isInstance);
         described.failures().keySet().forEach(topic -> ends.put(new TopicPartition(topic, 0), -1L));

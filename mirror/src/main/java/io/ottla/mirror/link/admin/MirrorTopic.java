@@ -15,6 +15,8 @@ import org.apache.kafka.common.Uuid;
 public record MirrorTopic(String name, Map<String, String> values) {
 
     public static final String SOURCE_TOPIC_ID = "source.topic.id";
+    public static final String RECREATED =
+            "the source topic was recreated: fail the mirror over, or delete it to copy the new topic";
     public static final String FEWER_PARTITIONS = "it has fewer partitions than its source";
 
     public MirrorState state() {

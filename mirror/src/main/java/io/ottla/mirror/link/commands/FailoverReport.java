@@ -88,9 +88,9 @@ final class FailoverReport {
                     .values();
             for (MirrorTopic mirror : mirrors) {
                 Optional.ofNullable(originals.get(mirror.name()))
-                        .filter(mirror::isCopyOf)
-                        .flatMap(original ->
-                                mirror.missingPartitions(original.partitions().size()))
+                        .flatMap(original -> mirror.isCopyOf(original)
+                                ? mirror.missingPartitions(original.partitions().size())
+                                : Optional.of(MirrorTopic.RECREATED))
                         .ifPresent(reason -> problems.put(LinkSync.TOPIC + mirror.name(), reason));
             }
         } catch (KafkaException e) {
@@ -109,6 +109,9 @@ final class FailoverReport {
     TopicResult preview(MirrorStatus status) {
         String name = status.topic().name();
         status.missingPartitions().ifPresent(reason -> problems.put(LinkSync.TOPIC + name, reason));
+        if (status.isRecreated()) {
+            problems.put(LinkSync.TOPIC + name, MirrorTopic.RECREATED);
+        }
         return result(
                 status.topic(),
                 status.isExact() || status.totalLag() > 0
@@ -118,6 +121,17 @@ final class FailoverReport {
 
     TopicResult writable(MirrorTopic topic) {
         return result(topic, "writable");
+    }
+
+    /** The partitions that had stopped copying before the failover. */
+    private String stopped(String topic) {
+        List<String> partitions = mirrors.stream()
+                .filter(mirror -> mirror.name().equals(topic))
+                .flatMap(mirror -> mirror.partitions().stream()
+                        .filter(mirror::needsOperator)
+                        .map(partition -> partition + " (" + mirror.state(partition) + ")"))
+                .toList();
+        return partitions.isEmpty() ? "" : "the source's later records are missing in " + GroupSync.named(partitions);
     }
 
     private TopicResult result(MirrorTopic topic, String outcome) {
@@ -135,6 +149,10 @@ final class FailoverReport {
                                         ? "a changelog may not match its input: reset the Streams application"
                                         : "",
                                 ofTopic.startsWith(MirrorTopic.FEWER_PARTITIONS) ? ofTopic : "",
+                                ofTopic.equals(MirrorTopic.RECREATED)
+                                        ? "its source was recreated, so it has no record of the new topic"
+                                        : stopped(topic.name()),
+                                problems.getOrDefault(OffsetWarnings.AHEAD, ""),
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.SUBJECT, ""),
                                 problems.getOrDefault(OffsetWarnings.EARLY, ""),

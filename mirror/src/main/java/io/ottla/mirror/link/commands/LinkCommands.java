@@ -140,14 +140,16 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
 
     List<MirrorStatus> status(Link link, Collection<String> topics, Duration timeout) {
         Collection<MirrorTopic> mirrors = target.mirrors(topics).values();
-        List<String> linked = MirrorTopic.namesOf(
-                mirrors.stream().filter(MirrorTopic::isLinked).toList());
-        Map<TopicPartition, Long> copied = target.allEnds(linked);
+        List<MirrorTopic> linked =
+                mirrors.stream().filter(MirrorTopic::isLinked).toList();
+        Map<TopicPartition, Long> copied = target.allEnds(MirrorTopic.namesOf(linked));
         Map<TopicPartition, Long> written = new HashMap<>();
         Map<String, String> problems = Notes.PROBLEM.read(link);
         if (!linked.isEmpty()) {
             try (SourceCluster cluster = connect(link, timeout)) {
-                written.putAll(cluster.checked(link.sourceId()).allEnds(linked));
+                written.putAll(cluster.checked(link.sourceId())
+                        .endsOfOriginals(
+                                linked, mirror -> problems.put(LinkSync.TOPIC + mirror.name(), MirrorTopic.RECREATED)));
             } catch (KafkaException e) {
                 problems.put(MirrorStatus.SOURCE, Answers.reason(e));
             }

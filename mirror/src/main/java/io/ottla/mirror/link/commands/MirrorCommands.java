@@ -96,7 +96,9 @@ final class MirrorCommands {
     /** Accepting a loss can empty a partition, which must not be the only copy. */
     private void refuseWithoutSource() {
         for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
-            if (!status.sourceAnswers()) {
+            if (status.isRecreated()) {
+                refuse(status.topic().name(), MirrorTopic.RECREATED);
+            } else if (!status.sourceAnswers()) {
                 refuse(status.topic().name(), "the source does not answer: accept the loss when it does, or fail over");
             }
         }

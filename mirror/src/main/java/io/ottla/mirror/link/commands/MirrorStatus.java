@@ -62,6 +62,9 @@ record MirrorStatus(
     }
 
     String reason() {
+        if (topic.isLinked() && isRecreated()) {
+            return MirrorTopic.RECREATED;
+        }
         Stream<String> ofKeeper = Stream.of(
                         SOURCE,
                         LinkSync.TOPIC + topic.name(),
@@ -136,6 +139,10 @@ record MirrorStatus(
 
     boolean isExact() {
         return partitions().stream().allMatch(this::isExact);
+    }
+
+    boolean isRecreated() {
+        return MirrorTopic.RECREATED.equals(problems.get(LinkSync.TOPIC + topic.name()));
     }
 
     /** Whether the source has told the end of every partition. */

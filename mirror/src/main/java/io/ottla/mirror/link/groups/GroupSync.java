@@ -181,9 +181,11 @@ public final class GroupSync {
                 .flatMap(mirror -> mirror.partitions().stream().filter(mirror::isCopying))
                 .collect(Collectors.toSet());
         long nowMs = System.currentTimeMillis();
-        Map<TopicPartition, Long> written = source.allEnds(MirrorTopic.namesOf(linked));
+        Set<String> recreated = new HashSet<>();
+        Map<TopicPartition, Long> written = source.endsOfOriginals(linked, mirror -> recreated.add(mirror.name()));
         List<TopicPartition> stopped = linked.stream()
-                .flatMap(mirror -> mirror.partitions().stream().filter(mirror::needsOperator))
+                .flatMap(mirror -> mirror.partitions().stream()
+                        .filter(partition -> recreated.contains(mirror.name()) || mirror.needsOperator(partition)))
                 .toList();
         stopped.forEach(written::remove);
         warnings.passed(stopped);

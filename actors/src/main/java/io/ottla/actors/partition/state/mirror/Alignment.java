@@ -33,11 +33,17 @@ final class Alignment {
             return new Trouble(
                     Trouble.Kind.GAP,
                     "The source deleted offsets " + log.endOffset() + " to " + (start - 1) + " before they were copied."
-                            + " Accept the loss to drop the older records and continue, or fail over.",
+                            + " Accept the loss to drop " + older(log, range) + " and continue, or fail over.",
                     end,
                     Optional.of(new Cut(Cut.Kind.SKIP, start, firstContact ? 0 : start - log.endOffset())));
         }
         return log.endOffset() > end ? diverged(log, end, end) : unexplained(log, end);
+    }
+
+    private static String older(FollowerState.OwnLog log, SourceAnswer.OutOfRange range) {
+        return range.ownRetention() && log.startOffset() < log.endOffset()
+                ? "the " + (log.endOffset() - log.startOffset()) + " older offsets, which only the mirror has,"
+                : "the older records";
     }
 
     /** Truncating is not enough: the truncated records may have replaced older values of their keys. */

@@ -109,7 +109,11 @@ public final class MirrorLeader {
             boolean starting = empty && wanted.syncedAtMs() == 0;
             Trouble found = Alignment.outOfRange(own, range, starting && wanted.lostRecords() == 0);
             boolean skips = starting || (wanted.firstCopy() && !range.ownRetention());
-            align(found, followsCuts || (skips && found.kind() == Trouble.Kind.GAP), nowMs);
+            boolean dropsOwnRecords = range.ownRetention() && !empty;
+            align(
+                    found,
+                    found.kind() == Trouble.Kind.GAP ? skips || (followsCuts && !dropsOwnRecords) : followsCuts,
+                    nowMs);
         } else if (answer instanceof Problem problem) {
             retry(problem.kind(), problem.reason(), nowMs);
         }
@@ -119,6 +123,12 @@ public final class MirrorLeader {
         SourceBatches batches = SourceBatches.inspect(answer, position);
         if (batches.hasHoles() && lag.mayMissTombstones(log.config(), nowMs)) {
             align(Alignment.stale(lag.sourceEnd()), false, nowMs);
+            return;
+        }
+        if (answer.keepsAll() && log.config().isCompacted() && answer.records().sizeInBytes() > 0) {
+            // The cleaner would remove records that the source keeps. The keeper copies the setting, or says why it
+            // cannot.
+            pausedAtMs = nowMs;
             return;
         }
         int sourceEpoch = Math.max(batches.lastEpoch(), Math.min(answer.leaderEpoch(), SourceBatches.MAX_EPOCH));

@@ -14,18 +14,29 @@ public sealed interface SourceAnswer {
      * @param highWatermark the source's
      * @param leaderEpoch the epoch of the source's leader, or -1
      * @param tombstonesMs how long the source keeps a tombstone; empty if it does not compact, or does not tell
+     * @param keepsAll whether the source is known not to compact, and the mirror is to take that setting
      */
     record Batches(
-            MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch, OptionalLong tombstonesMs)
+            MemoryRecords records,
+            long logStartOffset,
+            long highWatermark,
+            int leaderEpoch,
+            OptionalLong tombstonesMs,
+            boolean keepsAll)
             implements SourceAnswer {
         /** Batches of a source that is not known to compact. */
         public Batches(MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch) {
-            this(records, logStartOffset, highWatermark, leaderEpoch, OptionalLong.empty());
+            this(records, logStartOffset, highWatermark, leaderEpoch, OptionalLong.empty(), false);
         }
 
         /** The same batches for a mirror that does not delete with its source. */
         public Batches withoutLogStart() {
-            return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs);
+            return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs, keepsAll);
+        }
+
+        /** The same batches for a mirror that has its own cleanup policy. */
+        public Batches forOwnPolicy() {
+            return new Batches(records, logStartOffset, highWatermark, leaderEpoch, tombstonesMs, false);
         }
     }
 
