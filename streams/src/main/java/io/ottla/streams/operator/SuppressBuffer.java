@@ -82,7 +82,12 @@ final class SuppressBuffer implements BuiltInStore {
                 }
             }
         }
-        dirty = new HashSet<>();
+        if (dirty.size() < MAX_LEFT_KEYS) {
+            dirty.clear();
+        } else {
+            // Clearing would keep the large table.
+            dirty = new HashSet<>();
+        }
     }
 
     /** The flush of another cache may have brought the key back. */

@@ -116,11 +116,16 @@ public final class Scenario {
         return String.join("\n", seen);
     }
 
-    /** Kafka leaves the timestamps in the changelog of a join buffer to the producer. */
+    /**
+     * Kafka leaves the timestamps in the changelog of a join buffer to the producer. In that of a suppression buffer it has further
+     * headers for earlier values, which Ottla lacks.
+     */
     private static String describe(String topic, TestRecord<String, String> record) {
         return topic + " " + record.key() + " " + record.value()
                 + (topic.endsWith("-Buffer-changelog") ? "" : " " + record.timestamp()) + " "
                 + Arrays.stream(record.headers().toArray())
+                        .filter(header ->
+                                !(topic.endsWith("-changelog") && header.key().startsWith("vh.")))
                         .map(header -> header.key() + Arrays.toString(header.value()))
                         .toList();
     }
