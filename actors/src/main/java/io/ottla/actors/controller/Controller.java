@@ -13,6 +13,7 @@ import io.ottla.balance.BalanceStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -153,7 +154,23 @@ public final class Controller {
      *
      * @param values by name; empty removes the setting
      */
-    public record ConfigChange(ConfigResource resource, Map<String, Optional<String>> values) {}
+    public record ConfigChange(
+            ConfigResource resource,
+            Map<String, Optional<String>> values,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> basis) {
+        /** Its values must not be stored, because they were computed from others than the present ones. */
+        public static final Errors OUTDATED = Errors.INVALID_UPDATE_VERSION;
+
+        /** An older node sends no {@code basis}: the hashes of the values from which it has computed the new ones. */
+        public ConfigChange {
+            basis = Objects.requireNonNullElse(basis, Map.of());
+        }
+
+        /** A change that depends on no earlier value. */
+        public ConfigChange(ConfigResource resource, Map<String, Optional<String>> values) {
+            this(resource, values, Map.of());
+        }
+    }
 
     /** What became of {@link AlterConfigs}, in its order. */
     public record ConfigsAltered(List<ConfigResult> results, long sequenceNr) implements ControlMessage {}
@@ -280,8 +297,9 @@ public final class Controller {
      *
      * @param lost those that it had and has not found
      * @param returned those that it has found although the last process lacked them
+     * @param brokerEpoch that of the last process that has run on these folders; 0 if it is not known
      */
-    public record LogChanges(List<LogsOfTopic> lost, List<LogsOfTopic> returned) {}
+    public record LogChanges(List<LogsOfTopic> lost, List<LogsOfTopic> returned, long brokerEpoch) {}
 
     /** The partitions of a topic whose logs a broker has found in one of its log directories. */
     public record LogsOfTopic(Uuid directoryId, Uuid topicId, List<Integer> partitions) {}

@@ -66,7 +66,7 @@ final class Admissions {
                     status.address(),
                     status.nodeId(),
                     rival.get(),
-                    "this data folder was replaced or is a copy; start with empty folders and another --node-id");
+                    "this data folder was replaced or is a copy; leave it as it is, or add a node with empty folders and another --node-id");
         } else if (hasIdHere(status)) {
             owners.heard(status.nodeId(), new IdOwners.Claimant(status.address(), status.directoryId()), core.nowMs());
         }

@@ -1,8 +1,10 @@
 package io.ottla.actors.metadata;
 
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The brokers that an operator takes out of the cluster: they get no new replicas, those they have move away, and they count
@@ -24,5 +26,15 @@ public final class DrainedBrokers {
                 .filter(one -> !one.isEmpty())
                 .map(Integer::valueOf)
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The event that makes this broker one of them. */
+    public static MetadataEvent add(MetadataImage image, int broker) {
+        String list = Stream.concat(of(image).stream(), Stream.of(broker))
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
+        return new MetadataEvent.ConfigChanged(ALL_BROKERS, SETTING, Optional.of(list));
     }
 }

@@ -64,7 +64,10 @@ final class FoundLogs {
                     .filter(id -> !readable.contains(id) || held.get(id) == HeldLogs.State.SHORTENED);
             Stream<TopicIdPartition> returned = readable.stream().filter(id -> held.get(id) == HeldLogs.State.MISSING);
             return list(lost)
-                    .map(listed -> new LogChanges(listed, list(returned).orElse(List.of())));
+                    .map(listed -> new LogChanges(
+                            listed,
+                            list(returned).orElse(List.of()),
+                            disks.held().brokerEpoch()));
         });
     }
 

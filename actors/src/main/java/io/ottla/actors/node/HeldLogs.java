@@ -120,6 +120,11 @@ public final class HeldLogs implements AutoCloseable {
         return held.map(Collections::unmodifiableMap);
     }
 
+    /** The broker epoch of the last process that has run on these folders, if {@link #all} knows anything. */
+    long brokerEpoch() {
+        return brokerEpoch;
+    }
+
     /** A power failure took these logs before their first flush, so they count as never created. */
     void neverFlushed(Set<TopicPartition> partitions) {
         held.filter(logs -> logs.keySet().removeIf(id -> partitions.contains(id.topicPartition())))

@@ -83,7 +83,7 @@ class ControllerMessagesTest {
                         2,
                         Optional.of(List.of(new Controller.LogsOfTopic(Uuid.randomUuid(), TOPIC, List.of(0, 3)))),
                         Optional.of(new Controller.LogChanges(
-                                List.of(new Controller.LogsOfTopic(Uuid.ZERO_UUID, TOPIC, List.of(1))), List.of())),
+                                List.of(new Controller.LogsOfTopic(Uuid.ZERO_UUID, TOPIC, List.of(1))), List.of(), 17)),
                         Optional.of(new Endpoints(Map.of("EXTERNAL", NODE), NODE)),
                         Optional.of(FirstUser.of("admin", "secret")),
                         Optional.of("cluster"),

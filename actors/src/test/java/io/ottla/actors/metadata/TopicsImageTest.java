@@ -15,6 +15,6 @@ class TopicsImageTest {
 
         assertThat(topics.collidingName("a_b.c")).contains("a.b_c");
         assertThat(topics.collidingName("a-b.c")).isEmpty();
-        assertThat(topics.without(topic.id()).collidingName("a_b.c")).isEmpty();
+        assertThat(topics.without(topic).collidingName("a_b.c")).isEmpty();
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.simulation.SimulatedTime;
@@ -203,7 +204,7 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
 
     @Test
     void aFollowerWithAFullDiskGivesUpItsLogOnceTheStoreHasMore() {
-        replica.handle().shareFullDisks(new FullDisks(List.of(replica.handle())));
+        replica.handle().share(new FullDisks(List.of(replica.handle())), new RefusedBatches());
         tell(new Partition.Follow(Images.of(2, 1, 1, List.of(1, 2), List.of(2))));
         fromLeader(0);
         disk.setCapacity(disk.usedBytes());

@@ -18,7 +18,7 @@ final class SizeActs {
         undo(scene, victim);
     }
 
-    /** Two nodes leave, and join again with the same ids. Each returns with its old folders or with empty ones. */
+    /** Two nodes leave, and join again with the same ids. Each returns with empty folders, or with its old ones and still decommissioned. */
     static void shrinkAndGrow(Scene scene, int victim) {
         List<Integer> order = scene.shuffled(scene.nodes());
         List<Integer> leaving = order.subList(0, 2);
@@ -28,13 +28,21 @@ final class SizeActs {
             remove(scene, node, left);
         }
         scene.awaitWhole(left);
+        List<Integer> asTheyWere = new ArrayList<>();
         for (int node : leaving) {
             if (scene.random().nextBoolean()) {
                 scene.note("wipe " + node);
                 scene.node(node).wipe();
+            } else {
+                asTheyWere.add(node);
             }
         }
         scene.start(leaving);
+        if (!asTheyWere.isEmpty()) {
+            scene.awaitWarning(scene.nodes(), "placement");
+            assertThat(scene.cluster().voters()).doesNotContainAnyElementsOf(asTheyWere);
+            asTheyWere.forEach(node -> undo(scene, node));
+        }
     }
 
     /** A further node joins and takes the replicas of another. That one is kept after all, and the new one leaves. */

@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -44,6 +45,12 @@ public final class ConfigDecisions {
                             "The topic '" + resource.name() + "' does not exist."));
         }
         Map<String, String> before = image.config(resource);
+        if (change.basis().entrySet().stream()
+                .anyMatch(read -> Objects.hashCode(before.get(read.getKey())) != read.getValue())) {
+            return new Decision<>(
+                    List.of(),
+                    new ConfigResult(resource, ConfigChange.OUTDATED, "Other requests keep changing these settings."));
+        }
         List<MetadataEvent> events = new ArrayList<>();
         change.values().forEach((name, value) -> {
             if (!Optional.ofNullable(before.get(name)).equals(value)) {

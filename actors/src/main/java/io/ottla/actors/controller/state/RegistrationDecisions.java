@@ -3,16 +3,19 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller.BrokerReady;
 import io.ottla.actors.controller.Controller.BrokerRegistration;
 import io.ottla.actors.controller.Controller.FenceBroker;
+import io.ottla.actors.controller.Controller.LogChanges;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.ShutDownBroker;
 import io.ottla.actors.controller.Controller.ShutDownProgress;
 import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.metadata.BrokerImage;
+import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +62,14 @@ final class RegistrationDecisions {
             return new EventsAndReply(
                     List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
+        if (before != null && isOldCopy(before, wanted)) {
+            String why =
+                    "these folders are an old copy of node " + wanted.id() + ", which has run at " + before.control()
+                            + " since: use that one. If its folders are lost, give up the records that only they have: delete the file"
+                            + " 'quorum/held-logs' in --data";
+            return new EventsAndReply(
+                    List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
+        }
         if (before != null && !hasEnded(before, wanted)) {
             String why = "node " + wanted.id() + " is already running: it serves at " + before.host() + ":"
                     + before.port() + " and is reached by other nodes at " + before.control()
@@ -67,8 +78,12 @@ final class RegistrationDecisions {
                     List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, why));
         }
         long epoch = image.sequenceNr() + 1;
+        List<MetadataEvent> events = new ArrayList<>(brokers.register(image, wanted));
+        if (before == null && wasRemoved(image, wanted)) {
+            events.add(DrainedBrokers.add(image, wanted.id()));
+        }
         return new EventsAndReply(
-                brokers.register(image, wanted),
+                events,
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
     }
 
@@ -83,10 +98,7 @@ final class RegistrationDecisions {
         if (image.brokers().containsKey(wanted.id())) {
             return Optional.of(BrokerlessEntry.whyNotOf(wanted.id()));
         }
-        boolean hasReplicas = image.topics().all().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .anyMatch(partition -> partition.replicas().contains(wanted.id()));
-        return hasReplicas
+        return hasReplicas(image, wanted.id())
                 ? Optional.of("replicas are still assigned to the former broker " + wanted.id()
                         + ": start with an empty data folder and another --node-id")
                 : Optional.empty();
@@ -97,6 +109,39 @@ final class RegistrationDecisions {
         return wanted.logChanges().isPresent()
                 && !before.quorumDirectoryId().equals(wanted.quorumDirectoryId())
                 && Collections.disjoint(before.logDirs(), wanted.logDirs());
+    }
+
+    /**
+     * A later process has registered with the same folder ids, at other addresses. At the same address that one may have ended before it
+     * wrote its epoch down.
+     */
+    private static boolean isOldCopy(BrokerImage before, RegisterBroker wanted) {
+        return lastEpoch(wanted) > 0
+                && lastEpoch(wanted) < before.epoch()
+                && before.quorumDirectoryId().equals(wanted.quorumDirectoryId())
+                && !before.control().equals(wanted.control())
+                && !holdsFolderAndAddress(before, wanted);
+    }
+
+    /**
+     * Folders that have served, of a broker that is unknown and has no replicas. An old machine that is switched on by mistake must get
+     * no vote and no replica, because it will be switched off again. So it is still decommissioned.
+     */
+    private static boolean wasRemoved(MetadataImage image, RegisterBroker wanted) {
+        return wanted.brokerless().isEmpty()
+                && lastEpoch(wanted) > 0
+                && !hasReplicas(image, wanted.id())
+                && !DrainedBrokers.of(image).containsAll(image.brokers().keySet());
+    }
+
+    private static long lastEpoch(RegisterBroker wanted) {
+        return wanted.logChanges().map(LogChanges::brokerEpoch).orElse(0L);
+    }
+
+    private static boolean hasReplicas(MetadataImage image, int broker) {
+        return image.topics().all().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition -> partition.replicas().contains(broker));
     }
 
     private static boolean hasEnded(BrokerImage before, RegisterBroker wanted) {

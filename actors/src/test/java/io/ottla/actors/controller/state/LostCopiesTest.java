@@ -91,6 +91,24 @@ class LostCopiesTest {
         assertThat(orders(Clusters.electedUncleanly(dark, "orders")).leader()).isEqualTo(2);
     }
 
+    @Test
+    void onlyAnOperatorElectsTheUnfinishedCopyOfAMove() {
+        MetadataImage alone = Clusters.configured(
+                Clusters.inSync(three(2), "orders", 1), "orders", "unclean.leader.election.enable", "true");
+        Reassignment away = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(4, 2, 3)));
+        MetadataImage moving = MetadataReplay.replay(
+                alone,
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                        .reassign(alone, away, true)
+                        .events());
+
+        MetadataImage dark = Clusters.fenced(moving, 2, 3, 1);
+
+        assertThat(orders(dark).leader()).isEqualTo(PartitionImage.NO_LEADER);
+        assertThat(orders(Clusters.unfenced(dark, 1)).leader()).isEqualTo(1);
+        assertThat(orders(Clusters.electedUncleanly(dark, "orders")).leader()).isEqualTo(4);
+    }
+
     @ParameterizedTest(name = "level {0}")
     @ValueSource(ints = {1, 2})
     void aLeaderWhoseDiskFailedLeavesItsPlaceToOthersWhileItsProcessLives(int level) {
@@ -194,7 +212,7 @@ class LostCopiesTest {
         MetadataImage dark = Clusters.fenced(three(level), 3, 2, 1);
         MetadataImage without = Clusters.unfenced(cleanly(dark, Optional.of(List.of()), ordersIn(11, dark)), 2);
         Controller.LogChanges returned =
-                new Controller.LogChanges(List.of(), ordersIn(11, dark).orElseThrow());
+                new Controller.LogChanges(List.of(), ordersIn(11, dark).orElseThrow(), 0);
 
         MetadataImage back = Clusters.restarted(
                 without,
@@ -268,7 +286,7 @@ class LostCopiesTest {
                         List.of(new Uuid(0, 11)),
                         epoch,
                         found,
-                        lost.map(logs -> new Controller.LogChanges(logs, List.of()))),
+                        lost.map(logs -> new Controller.LogChanges(logs, List.of(), 0))),
                 1);
     }
 

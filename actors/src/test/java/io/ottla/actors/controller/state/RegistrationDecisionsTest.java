@@ -11,6 +11,8 @@ import io.ottla.actors.controller.Controller.FenceBroker;
 import io.ottla.actors.controller.Controller.RegisterBroker;
 import io.ottla.actors.controller.Controller.ShutDownBroker;
 import io.ottla.actors.controller.Controller.ShutDownProgress;
+import io.ottla.actors.metadata.DrainedBrokers;
+import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.remote.NodeAddress;
@@ -149,7 +151,7 @@ class RegistrationDecisionsTest {
                 0,
                 3,
                 Optional.of(List.of()),
-                Optional.of(new Controller.LogChanges(List.of(), List.of())),
+                Optional.of(new Controller.LogChanges(List.of(), List.of(), 0)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -158,6 +160,53 @@ class RegistrationDecisionsTest {
 
         assertThat(answers.receiveMessage().message()).contains("was replaced", "replacement:2551");
         assertThat(image.brokers().get(1).incarnation()).isEqualTo(FIRST);
+    }
+
+    @Test
+    void foldersFromBeforeAMoveToAnotherMachineAreRefused() {
+        long onOld = withFolders(1, "old", 0).brokerEpoch();
+        long onNew = withFolders(1, "new", onOld).brokerEpoch();
+
+        assertThat(withFolders(1, "old", onOld).message()).contains("an old copy", "new:2551");
+        assertThat(withFolders(1, "new", onOld).error())
+                .as("ended before it wrote its epoch")
+                .isEqualTo(Errors.NONE);
+        assertThat(withFolders(1, "third", onNew).message()).contains("an old copy");
+        assertThat(withFolders(1, "third", image.brokers().get(1).epoch()).error())
+                .isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aRemovedBrokerReturnsDecommissionedUnlessItsFoldersAreNew() {
+        withFolders(1, "stays", 0);
+        withFolders(2, "fresh", 0);
+        withFolders(3, "removed", 7);
+
+        assertThat(DrainedBrokers.of(image)).containsExactly(3);
+    }
+
+    /** Registers a process whose folders have last served in this broker epoch. */
+    private BrokerRegistration withFolders(int id, String host, long lastEpoch) {
+        decide(new RegisterBroker(
+                id,
+                UUID.randomUUID(),
+                host,
+                9092,
+                Optional.empty(),
+                new NodeAddress(host, 2551),
+                new UUID(1, id),
+                List.of(new Uuid(1, id)),
+                -1,
+                0,
+                Feature.OTTLA_VERSION.max(),
+                Optional.of(List.of()),
+                Optional.of(new Controller.LogChanges(List.of(), List.of(), lastEpoch)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                answers.getRef()));
+        return answers.receiveMessage();
     }
 
     private void serve(UUID incarnation, String host) {

@@ -23,11 +23,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Changes settings: log levels on this node at once, everything else through the controller; each resource for itself. */
 final class ConfigChanges {
+    private static final int ATTEMPTS = 100;
+
     private final Broker broker;
     private final LogLevels logLevels;
     private final Function<String, Optional<ListenerSecurity>> running;
@@ -44,7 +47,25 @@ final class ConfigChanges {
 
     /** Changes single settings. The stage does not fail. */
     CompletionStage<List<ConfigOutcome>> change(Access access, List<ConfigAsked> asked, boolean validateOnly) {
-        return new Attempt(access, false, validateOnly).make(asked);
+        return change(access, asked, validateOnly, ATTEMPTS);
+    }
+
+    /** An APPEND or SUBTRACT is computed again if another request has changed its list meanwhile. */
+    private CompletionStage<List<ConfigOutcome>> change(
+            Access access, List<ConfigAsked> asked, boolean validateOnly, int attempts) {
+        return new Attempt(access, false, validateOnly).make(asked).thenCompose(outcomes -> {
+            List<ConfigOutcome> settled = new ArrayList<>(outcomes);
+            settled.removeIf(outcome -> outcome.error() == ConfigChange.OUTDATED);
+            if (settled.size() == outcomes.size() || attempts == 1) {
+                return CompletableFuture.completedFuture(outcomes);
+            }
+            List<ConfigAsked> outdated = new ArrayList<>(asked);
+            settled.forEach(outcome ->
+                    outdated.removeIf(one -> one.key().equals(outcome.asked().key())));
+            return change(access, outdated, validateOnly, attempts - 1)
+                    .thenApply(later ->
+                            Stream.concat(settled.stream(), later.stream()).toList());
+        });
     }
 
     /** Replaces all dynamic settings of each resource. The stage does not fail. */
@@ -157,7 +178,8 @@ final class ConfigChanges {
             if (!asked.aboutLoggers()) {
                 ConfigResource resource = ConfigNames.stored(asked.resource());
                 accepted.put(resource, asked);
-                changes.add(new ConfigChange(resource, values));
+                changes.add(new ConfigChange(
+                        resource, values, replacing ? Map.of() : ConfigDecision.basis(asked, cluster.image())));
                 return;
             }
             if (!validateOnly) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -37,6 +38,18 @@ final class ConfigDecision {
                 .forEach(one -> named.put(one.name(), one.value()));
         AlterationResult result = ConfigAlteration.incremental(resource, image.config(resource), operations, settings);
         return withUnchanged(withinRules(resource, image, settings, result), named);
+    }
+
+    /** The hashes of the lists that a request appends to or subtracts from. */
+    static Map<String, Integer> basis(ConfigAsked asked, MetadataImage image) {
+        Map<String, String> present = image.config(ConfigNames.stored(asked.resource()));
+        Map<String, Integer> basis = new HashMap<>();
+        asked.changes().stream()
+                .filter(change -> ConfigOperation.Kind.of(change.operation())
+                        .filter(kind -> kind == ConfigOperation.Kind.APPEND || kind == ConfigOperation.Kind.SUBTRACT)
+                        .isPresent())
+                .forEach(change -> basis.put(change.name(), Objects.hashCode(present.get(change.name()))));
+        return basis;
     }
 
     /** Decides on values that replace all there are (AlterConfigs). */

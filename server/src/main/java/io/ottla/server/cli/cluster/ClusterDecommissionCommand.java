@@ -79,7 +79,9 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
             DrainedBrokers drained = new DrainedBrokers(admin);
             if (undo) {
                 drained.remove(id);
-                console.out().println("broker " + id + " stays");
+                console.out()
+                        .println(
+                                "broker " + id + (findBroker(admin).isPresent() ? " stays" : " is not in the cluster"));
                 return 0;
             }
             BrokerlessListing brokerless = BrokerlessNodes.of(admin).get(id);
@@ -142,12 +144,15 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
     }
 
     private Node broker(Admin admin) {
+        return findBroker(admin).orElseThrow(() -> new CommandFailure("the cluster has no broker " + id));
+    }
+
+    private Optional<Node> findBroker(Admin admin) {
         return Await.result(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
                         .nodes())
                 .stream()
                 .filter(node -> node.id() == id)
-                .findFirst()
-                .orElseThrow(() -> new CommandFailure("the cluster has no broker " + id));
+                .findFirst();
     }
 
     private void waitUntilEmpty(Admin admin) {

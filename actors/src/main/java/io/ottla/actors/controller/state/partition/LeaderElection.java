@@ -49,15 +49,17 @@ record LeaderElection(
      * @param active who may lead
      * @param preferred whether the first assigned replica is to lead if it is in sync; else a leader that can stay stays
      * @param unclean whether somebody who misses records may lead when nobody else can
+     * @param fallback who counts for that. The unfinished copy of a move does not, unless an operator asks: without the move the
+     *     partition would wait for its node
      */
-    Optional<Elected> elect(IntPredicate active, boolean preferred, boolean unclean) {
+    Optional<Elected> elect(IntPredicate active, boolean preferred, boolean unclean, IntPredicate fallback) {
         return (preferred ? first(replicas.subList(0, 1), isr, active) : first(List.of(currentLeader), isr, active))
                 .or(() -> first(List.of(currentLeader), isr, active))
                 .or(() -> first(replicas, isr, active))
                 .map(leader -> new Elected(leader, Ground.IN_SYNC))
                 .or(() -> first(replicas, elr, active).map(leader -> new Elected(leader, Ground.ELIGIBLE)))
                 .or(() -> lastKnown(active))
-                .or(() -> unclean ? anybody(active) : Optional.empty());
+                .or(() -> unclean ? anybody(active.and(fallback)) : Optional.empty());
     }
 
     /** Nobody is known to hold everything any more. The one that led last most likely does, unless it has lost its tail. */

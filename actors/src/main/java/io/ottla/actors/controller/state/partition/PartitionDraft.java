@@ -320,7 +320,7 @@ public final class PartitionDraft {
                         incomplete(),
                         this::logs,
                         this::needsMissingStore)
-                .elect(this::mayLead, preferred, unclean && !leaderCanStay);
+                .elect(this::mayLead, preferred, unclean && !leaderCanStay, id -> asked || !adding.contains(id));
         if (elected.isPresent()) {
             Ground ground = elected.get().ground();
             leader = elected.get().leader();
