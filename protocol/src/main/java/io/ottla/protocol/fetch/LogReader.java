@@ -11,6 +11,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -209,7 +210,11 @@ final class LogReader {
     private static Optional<List<FetchResponseData.AbortedTransaction>> aborted(
             LogView log, long from, LogSlice slice, long limit) {
         return log.abortedTransactions(from, slice, limit)
-                .map(found -> found.stream().map(LogReader::aborted).toList());
+                .map(found -> found.stream()
+                        // KafkaJS relies on this order.
+                        .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
+                        .map(LogReader::aborted)
+                        .toList());
     }
 
     private static FetchResponseData.AbortedTransaction aborted(AbortedTransaction transaction) {

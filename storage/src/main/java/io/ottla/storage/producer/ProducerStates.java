@@ -164,9 +164,12 @@ public final class ProducerStates {
         return transactions.firstUnstable(highWatermark);
     }
 
-    /** Forgets producers that were silent for so long, except those in a transaction. */
+    /** Forgets producers that were silent for so long, except those in a transaction. One that writes old timestamps is not silent. */
     public void expire(long nowMs, long expirationMs) {
-        producers.values().removeIf(entry -> !entry.inTransaction() && nowMs - entry.lastTimestampMs >= expirationMs);
+        producers
+                .values()
+                .removeIf(entry -> !entry.inTransaction()
+                        && nowMs - Math.max(entry.lastTimestampMs, entry.seenMs) >= expirationMs);
     }
 
     /** Whether a producer has an open transaction that it began in this epoch. */

@@ -116,7 +116,7 @@ final class ConsumerMembership implements GroupMembership {
 
     @Override
     public OptionalLong unusedSince(CommittedOffset offset) {
-        return OptionalLong.of(offset.commitTimestampMs());
+        return OptionalLong.of(Math.max(offset.commitTimestampMs(), group.emptySinceMs()));
     }
 
     @Override

@@ -193,6 +193,9 @@ public final class Group implements Entity {
 
     @Override
     public Outcome decide(CoordinatorCommand command, Moment now) {
+        if (separate.stored() instanceof StreamsMembership streams) {
+            streams.noteMembers(now);
+        }
         return ((GroupCommand) command).decideIn(this, now);
     }
 

@@ -13,6 +13,9 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** A streams group (KIP-1071) within its {@link Group}, and as its offsets see it. */
 final class StreamsMembership implements SeparateMembership {
+    /** When this coordinator last saw a member. No record has that time. */
+    private long occupiedMs;
+
     final StreamsGroup group;
     final StreamsProtocol protocol;
 
@@ -58,6 +61,7 @@ final class StreamsMembership implements SeparateMembership {
 
     @Override
     public Outcome onTime(Moment now) {
+        noteMembers(now);
         return protocol.onTime(now);
     }
 
@@ -153,9 +157,14 @@ final class StreamsMembership implements SeparateMembership {
         return hasMembers() && group.readersOf(topic).findAny().isPresent();
     }
 
+    /** Call before each decision, so that the time at which the last member leaves is known. */
+    void noteMembers(Moment now) {
+        occupiedMs = hasMembers() ? now.wallMs() : occupiedMs;
+    }
+
     @Override
     public OptionalLong unusedSince(CommittedOffset offset) {
-        return OptionalLong.of(offset.commitTimestampMs());
+        return OptionalLong.of(Math.max(offset.commitTimestampMs(), hasMembers() ? 0 : occupiedMs));
     }
 
     @Override

@@ -55,7 +55,10 @@ final class TransactionEnds {
     /** With the new epoch it is the next transaction that is to end, which has to wait for its turn. */
     private static Errors whileEnding(TransactionCommand.End end, boolean again, boolean sameEnd) {
         boolean next = end.bumpsEpoch() && !again;
-        return next || sameEnd ? Errors.CONCURRENT_TRANSACTIONS : Errors.INVALID_TXN_STATE;
+        if (next || sameEnd) {
+            return Errors.CONCURRENT_TRANSACTIONS;
+        }
+        return again && end.commit() ? Errors.PRODUCER_FENCED : Errors.INVALID_TXN_STATE;
     }
 
     private Outcome afterEnd(

@@ -93,8 +93,15 @@ class ConsumerGroupOffsetsTest {
         assertThat(group.offsets()).containsOnlyKeys(new TopicPartition("orders", 0));
 
         group.beat(ask("a", -1, -1, Optional.empty(), Optional.empty()));
+        group.failOver();
+        group.pass(TestGroup.LIMITS.offsetsRetentionMs() - 1);
         group.tell(new GroupCommand.Expire(TestGroup.ID));
+        assertThat(group.offsets())
+                .as("an old commit of a group that has just been left")
+                .hasSize(1);
 
+        group.pass(1);
+        group.tell(new GroupCommand.Expire(TestGroup.ID));
         assertThat(group.offsets()).isEmpty();
         assertThat(group.group.isVacant()).isTrue();
     }

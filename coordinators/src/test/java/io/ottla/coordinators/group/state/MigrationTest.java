@@ -42,6 +42,22 @@ class MigrationTest {
     }
 
     @Test
+    void aStaticMemberReturnsWithTheOtherProtocolAndKeepsItsPartitions() {
+        stable(
+                group.join("", Optional.of("pod"), "consumer", List.of(protocol()))
+                        .get(),
+                Optional.of("pod"));
+
+        HeartbeatAnswer back = group.beat(TestHeartbeats.joiningAs("new", "pod"));
+
+        assertThat(back.error()).isEqualTo(Errors.NONE);
+        assertThat(back.assignment().orElseThrow().size()).isEqualTo(4);
+        assertThat(group.describeConsumers().members())
+                .singleElement()
+                .matches(one -> !one.member().isClassic());
+    }
+
+    @Test
     void membersOfBothProtocolsShareTheGroup() {
         String classic = stableClassicMember();
         group.beat(joining("new"));
@@ -167,12 +183,15 @@ class MigrationTest {
 
     private String stableClassicMember() {
         JoinResult withId = join("");
-        JoinResult joined = join(withId.memberId());
+        return stable(join(withId.memberId()), Optional.empty());
+    }
+
+    private String stable(JoinResult joined, Optional<String> instance) {
         Asked<SyncResult> sync = new Asked<>();
         group.tell(new GroupCommand.Sync(
                 TestGroup.ID,
                 joined.memberId(),
-                Optional.empty(),
+                instance,
                 joined.generationId(),
                 Optional.empty(),
                 Optional.empty(),
@@ -190,11 +209,14 @@ class MigrationTest {
     }
 
     private JoinResult rejoin(String memberId, int... owned) {
-        Subscription subscription = new Subscription(List.of("orders"), null, orders(owned));
-        JoinProtocol protocol = new JoinProtocol(
-                "cooperative-sticky", Bytes.wrap(Utils.toArray(ConsumerProtocol.serializeSubscription(subscription))));
-        return group.join(memberId, Optional.empty(), "consumer", List.of(protocol))
+        return group.join(memberId, Optional.empty(), "consumer", List.of(protocol(owned)))
                 .get();
+    }
+
+    private static JoinProtocol protocol(int... owned) {
+        Subscription subscription = new Subscription(List.of("orders"), null, orders(owned));
+        return new JoinProtocol(
+                "cooperative-sticky", Bytes.wrap(Utils.toArray(ConsumerProtocol.serializeSubscription(subscription))));
     }
 
     private List<TopicPartition> synced(String memberId, int generation) {

@@ -317,4 +317,9 @@ public final class ConsumerGroup {
         metadataHash = 0;
         metadata.forget();
     }
+
+    /** When its last member left; 0 while it has members. */
+    public long emptySinceMs() {
+        return size() == 0 ? targetTimestampMs : 0;
+    }
 }

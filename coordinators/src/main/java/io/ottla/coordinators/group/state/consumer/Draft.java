@@ -174,7 +174,7 @@ final class Draft {
     void retarget() {
         int interval = settings.assignmentIntervalMs(subscriptions.size());
         boolean young = now.wallMs() - group.targetTimestampMs < interval && now.wallMs() >= group.targetTimestampMs;
-        if (epoch == targetEpoch || (young && targetEpoch > 0)) {
+        if (epoch == targetEpoch || (young && targetEpoch > 0 && group.size() > 0)) {
             return;
         }
         List<Subscriber> subscribers = new ArrayList<>();
@@ -191,11 +191,11 @@ final class Draft {
         out.write(new ConsumerRecord.TargetComputed(group.id, targetEpoch, now.wallMs()));
     }
 
-    /** A group without members has nothing to assign, so its targets are those of its epoch. */
+    /** A group without members has nothing to assign, so its targets are those of its epoch. Their time tells since when it is empty. */
     void retargetIfEmpty() {
         if (subscriptions.isEmpty()) {
             targetEpoch = epoch;
-            out.write(new ConsumerRecord.TargetComputed(group.id, targetEpoch, group.targetTimestampMs));
+            out.write(new ConsumerRecord.TargetComputed(group.id, targetEpoch, now.wallMs()));
         }
     }
 

@@ -115,12 +115,14 @@ final class HeartbeatChecks {
         return known.isPresent() ? epoch(ask, known.get().current()) : unknownMember(ask);
     }
 
-    /** Whether the place of a static member is free, or was left by its former incarnation. */
+    /** Whether the place of a static member is free, or was left by its former incarnation. One of the classic protocol cannot say so. */
     private Optional<GroupError> place(HeartbeatAsk ask) {
         return ask.instanceId()
                 .flatMap(group::idOf)
                 .filter(holder -> !holder.equals(ask.memberId()))
                 .filter(holder -> group.current(holder).memberEpoch() != CurrentAssignment.LEFT)
+                .filter(holder ->
+                        group.member(holder).filter(ConsumerMember::isClassic).isEmpty())
                 .map(holder -> GroupError.of(
                         Errors.UNRELEASED_INSTANCE_ID,
                         "Static member " + ask.memberId() + " with instance id "
