@@ -1,6 +1,7 @@
 package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.security.Acls;
+import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,7 +22,8 @@ public final class Access {
 
     private record Check(Operation operation, Resource resource) {}
 
-    private record Memory(Acls acls, Map<Check, Boolean> decisions) {}
+    /** An idle fetch session must not keep an earlier version of all ACLs. */
+    private record Memory(WeakReference<Acls> acls, Map<Check, Boolean> decisions) {}
 
     /** The checks of this caller; {@code api} names the request in the audit log. */
     public Access(Authorizer authorizer, Caller caller, String api) {
@@ -71,8 +73,10 @@ public final class Access {
     @SuppressWarnings("ReferenceEquality") // Every change of the ACLs makes a new object; equals would scan them.
     private Map<Check, Boolean> decisions(Acls acls) {
         Memory current = memory;
-        if (current == null || current.acls() != acls || current.decisions().size() > MAX_REMEMBERED) {
-            current = new Memory(acls, new ConcurrentHashMap<>());
+        if (current == null
+                || current.acls().get() != acls
+                || current.decisions().size() > MAX_REMEMBERED) {
+            current = new Memory(new WeakReference<>(acls), new ConcurrentHashMap<>());
             memory = current;
         }
         return current.decisions();

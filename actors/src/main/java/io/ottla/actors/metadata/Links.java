@@ -2,6 +2,7 @@ package io.ottla.actors.metadata;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,9 @@ public final class Links {
     public static final String KEEP = "ottla.mirror.keep";
 
     private static final Pattern KEPT_RETENTION = Pattern.compile("(^|,)\\s*retention\\.(ms|bytes)\\s*(,|$)");
+
+    /** A mirror compacts no younger record, because the source may have stopped compacting, and that setting takes seconds to follow. */
+    private static final long POLICY_LAG_MS = 30_000;
 
     private Links() {}
 
@@ -85,6 +89,12 @@ public final class Links {
                 && !keepsRetention(image, topic.mirror().orElseThrow().link(), topic.name())) {
             settings.put("retention.ms", "-1");
             settings.put("retention.bytes", "-1");
+        }
+        if (topic.mirrorState().mirrored()) {
+            for (String lag : List.of("min.compaction.lag.ms", "max.compaction.lag.ms")) {
+                settings.computeIfPresent(
+                        lag, (name, ms) -> Long.toString(Math.max(POLICY_LAG_MS, Long.parseLong(ms.strip()))));
+            }
         }
         return settings;
     }

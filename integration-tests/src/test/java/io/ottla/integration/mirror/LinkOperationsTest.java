@@ -396,7 +396,7 @@ class LinkOperationsTest {
         String address = LINKS + "/stall/configs/bootstrap.servers";
         json(WEST.send("PUT", address, Map.of("value", WEST.cluster.bootstrapServers())));
         WEST.awaitStatus("stall", "/stalled/reason", "belongs to cluster");
-        assertThat(WEST.act("stall", "failover?validate_only=true")).isEqualTo("what it would lose is unknown");
+        assertThat(WEST.act("stall", "failover?validate_only=true")).startsWith("what it would lose is unknown");
         JsonNode since = WEST.get(LINKS + "/stall/mirrors/stall").at("/stalled/since");
         assertThat(WEST.metrics())
                 .containsPattern("ottla_mirror_stalled_seconds.link=\"stall\". [1-9]")

@@ -330,12 +330,7 @@ class LinkTest {
         WEST.act("uncompacted", "resume");
 
         WEST.awaitRecords("uncompacted", "0:a", "1:b");
-        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "uncompacted");
-        assertThat(result(WEST.admin.describeConfigs(List.of(topic)).all())
-                        .get(topic)
-                        .get("cleanup.policy")
-                        .value())
-                .isEqualTo("delete");
+        assertThat(WEST.setting("uncompacted", "cleanup.policy")).isEqualTo("delete");
     }
 
     @Test
@@ -349,6 +344,13 @@ class LinkTest {
         soon(() -> assertThat(
                         WEST.get(LINKS + "/taken").at("/problems/topic taken").asText())
                 .contains("already has"));
+
+        assertThat(WEST.send(
+                                "POST",
+                                LINKS + "/taken/mirrors:promote?validate_only=true",
+                                Map.of("mirror_topic_name_pattern", ".*"))
+                        .body())
+                .contains("another topic of that name");
     }
 
     @Test

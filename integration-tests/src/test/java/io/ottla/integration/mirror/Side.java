@@ -174,6 +174,14 @@ final class Side implements AutoCloseable {
                 .all());
     }
 
+    String setting(String topic, String name) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return result(admin.describeConfigs(List.of(resource)).all())
+                .get(resource)
+                .get(name)
+                .value();
+    }
+
     ListOffsetsResult.ListOffsetsResultInfo latest(String topic) {
         TopicPartition partition = new TopicPartition(topic, 0);
         return result(admin.listOffsets(Map.of(partition, OffsetSpec.latest())).partitionResult(partition));

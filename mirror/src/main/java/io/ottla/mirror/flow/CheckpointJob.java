@@ -8,6 +8,8 @@ import io.ottla.clients.TopicState;
 import io.ottla.mirror.flow.offsets.MirrorRecords;
 import io.ottla.mirror.flow.offsets.OffsetHistory;
 import io.ottla.mirror.flow.progress.PartitionProgress;
+import io.ottla.mirror.link.groups.GroupKinds;
+import io.ottla.mirror.link.groups.GroupSync;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -44,6 +47,8 @@ final class CheckpointJob extends FlowJob {
 
     private final EpochEnds epochEnds = new EpochEnds(source);
     private final SiblingCheckpoints siblings = new SiblingCheckpoints(flow, target);
+    private final Circles circles = new Circles(flow, source, target);
+    private Set<String> circling = Set.of();
     private Set<String> shares = Set.of();
     private String topicId = "";
     private @Nullable Clients clients;
@@ -91,7 +96,9 @@ final class CheckpointJob extends FlowJob {
             siblings.catchUp(copies.keySet());
         }
         Map<String, String> sourceIds = new HashMap<>();
-        source.topics(flow.rules()::copies).forEach((name, original) -> sourceIds.put(name, Cluster.topicId(original)));
+        Map<String, TopicDescription> originals = source.topics(flow.rules()::copies);
+        circling = circles.among(originals, true);
+        originals.forEach((name, original) -> sourceIds.put(name, Cluster.topicId(original)));
         epochEnds.newRound(sourceIds);
         // The syncs of an earlier copy of the same name would let groups skip records.
         histories.keySet().removeIf(partition -> {
@@ -182,6 +189,7 @@ final class CheckpointJob extends FlowJob {
         Map<TopicPartition, OffsetAndMetadata> offsets = committed(source, group);
         offsets.keySet()
                 .removeIf(partition -> !flow.rules().copies(partition.topic())
+                        || circling.contains(partition.topic())
                         || !online.contains(flow.rules().remote(partition)));
         Map<TopicPartition, Long> lowered = epochEnds.lower(offsets);
         offsets.keySet().retainAll(lowered.keySet());
@@ -242,7 +250,22 @@ final class CheckpointJob extends FlowJob {
             }
             forward.forEach((partition, offset) -> given.put(new Key(group, partition), offset.offset()));
         } catch (UnknownMemberIdException | GroupNotEmptyException e) {
-            // The group has members on the target, and they own its offsets.
+            requireReadHere(group, forward.keySet());
+        }
+    }
+
+    /** A group with members on the target takes no offsets. Those own the offsets of the topics that they read, and of no others. */
+    private void requireReadHere(String group, Set<TopicPartition> refused) {
+        Set<String> read =
+                new GroupKinds(shares).topicsRead(target.admin(), Set.of(group)).getOrDefault(group, Set.of());
+        Set<String> lacking = refused.stream()
+                .map(TopicPartition::topic)
+                .filter(topic -> !read.contains(topic))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (!lacking.isEmpty()) {
+            throw new KafkaException(
+                    "its offsets in " + GroupSync.named(lacking) + " are not copied, because it has members in "
+                            + settings.target + ": stop those until this problem has gone");
         }
     }
 

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 
-/** Finds the source's topics that a link mirrors from the flow's target. A copy under the same name would circle for ever. Blocks. */
+/** Finds the source's topics that a link mirrors from the flow's target. A copy under the same name would circle for ever, and
+ * the flow would write its settings onto the original. Blocks. */
 final class Circles {
     private final Flow flow;
     private final Cluster source;
@@ -25,22 +26,29 @@ final class Circles {
     Set<String> among(Map<String, TopicDescription> originals, boolean again) {
         Map<String, String> ids = new HashMap<>();
         originals.forEach((topic, original) -> ids.put(topic, Cluster.topicId(original)));
-        ids.keySet().removeIf(topic -> !flow.rules().remote(topic).equals(topic));
-        if (again || !circling.isEmpty() || !ids.equals(checkedIds)) {
+        ids.keySet().removeIf(topic -> !flow.rules().remote(topic).equals(topic) && !isHeartbeats(topic));
+        if (again || !circling.stream().allMatch(this::isHeartbeats) || !ids.equals(checkedIds)) {
             Set<String> found =
                     new HashSet<>(ids.isEmpty() ? Set.of() : new LinkAdmin(source.admin()).mirroredFrom(target.id()));
             found.retainAll(ids.keySet());
             circling.stream()
                     .filter(topic -> !found.contains(topic))
                     .forEach(topic -> flow.problems().clear("circle of " + topic));
-            found.forEach(
-                    topic -> flow.problems()
-                            .report(
-                                    "circle of " + topic,
-                                    "not copied, because a link mirrors it from the flow's target: stop the flow, or exclude the topic"));
+            found.stream()
+                    .filter(topic -> !isHeartbeats(topic))
+                    .forEach(
+                            topic -> flow.problems()
+                                    .report(
+                                            "circle of " + topic,
+                                            "not copied, because a link mirrors it from the flow's target: stop the flow, or exclude the topic"));
             circling = found;
             checkedIds = ids;
         }
         return circling;
+    }
+
+    /** Every flow selects these, and each copy would get a longer name. */
+    private boolean isHeartbeats(String topic) {
+        return flow.rules().policy.isHeartbeatsTopic(topic);
     }
 }

@@ -36,8 +36,11 @@ final class TopicJob extends FlowJob {
     private final Map<String, Map<String, String>> copied = new HashMap<>();
 
     private static final Duration WATCH = Duration.ofSeconds(2);
+    private static final Duration CIRCLES = Duration.ofSeconds(30);
     private static final int WATCH_MS_PER_TOPIC = 10;
 
+    private final Circles circles = new Circles(flow, source, target);
+    private Set<String> circling = Set.of();
     private String sourceId = "";
     private boolean started;
     private boolean toldNoAcls;
@@ -69,6 +72,8 @@ final class TopicJob extends FlowJob {
 
     private void syncTopics(boolean refresh, boolean configs) {
         Map<String, TopicDescription> originals = source.topics(flow.rules()::selects);
+        circling = circles.among(originals, hasElapsed("circles", CIRCLES) || configs);
+        originals.keySet().removeAll(circling);
         Set<String> names = originals.keySet().stream()
                 .map(name -> flow.rules().remote(name))
                 .collect(Collectors.toSet());
@@ -178,6 +183,7 @@ final class TopicJob extends FlowJob {
             List<AclBinding> acls = result(
                             source.admin().describeAcls(AclBindingFilter.ANY).values())
                     .stream()
+                    .filter(acl -> !circling.contains(acl.pattern().name()))
                     .flatMap(acl -> flow.rules().remoteAcl(acl).stream())
                     .toList();
             asked = settings.target;

@@ -18,7 +18,7 @@ final class SourcePartition {
     /** An idle partition gets an empty answer this often, so that it knows that it is up to date. */
     private static final long HEARTBEAT_MS = 2_000;
 
-    /** After a break of this length, and this often during a backlog, the source's settings are read again. */
+    /** After a break of this length, and this often during a backlog or for a compacted topic, the source's settings are read again. */
     private static final long SETTINGS_MS = 10_000;
 
     /** The request that the partition needs next, most urgent first. */
@@ -71,10 +71,11 @@ final class SourcePartition {
         return answeredAtMs.isEmpty() || nowMs - answeredAtMs.getAsLong() >= HEARTBEAT_MS;
     }
 
-    /** Whether the source may have compacted unread records, by settings that are not known here (safety rule L12). */
+    /** Whether the source may have compacted unread records, or stopped compacting, by settings that are not known here (safety rule L12). */
     boolean needsSettings(long nowMs) {
         boolean keepsUp = sourceEnd <= position.offset() && isRecent(answeredAtMs, nowMs);
-        return settingsReadAtMs.isEmpty() || !(keepsUp || isRecent(settingsReadAtMs, nowMs));
+        return settingsReadAtMs.isEmpty()
+                || !((keepsUp && tombstonesMs.isEmpty()) || isRecent(settingsReadAtMs, nowMs));
     }
 
     private static boolean isRecent(OptionalLong atMs, long nowMs) {

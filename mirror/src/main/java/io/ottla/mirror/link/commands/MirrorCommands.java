@@ -15,6 +15,7 @@ import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.mirror.link.groups.OffsetWarnings;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -209,14 +210,21 @@ final class MirrorCommands {
             return;
         }
         try (SourceCluster cluster = links.connect(link, timeout)) {
-            Set<String> behind =
-                    new TreeSet<>(new TopicSync(link, cluster.checked(link.sourceId()), target).selected());
-            behind.removeAll(target.topicNames());
+            LinkAdmin source = cluster.checked(link.sourceId());
+            Set<String> behind = new TreeSet<>(new TopicSync(link, source, target).selected());
+            behind.removeAll(target.topicsOf(link.name()));
             behind.removeAll(Notes.FAILED_OVER.read(link).keySet());
+            Set<String> taken = behind.isEmpty() ? Set.of() : target.topicNames();
+            if (!Collections.disjoint(behind, taken)) {
+                // This cluster has the originals of these.
+                behind.removeAll(source.mirroredFrom(target.clusterId()));
+            }
             behind.forEach(
                     name -> refuse(
                             name,
-                            "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
+                            taken.contains(name)
+                                    ? "this cluster has another topic of that name, so its records are only in the source: exclude it, or delete it here"
+                                    : "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
         }
     }
 

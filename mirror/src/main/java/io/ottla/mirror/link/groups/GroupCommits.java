@@ -54,6 +54,17 @@ final class GroupCommits {
         return changes;
     }
 
+    /** The offsets that are here already. Kafka and Ottla count an offset's age from its last commit. */
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> unchanged() {
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> same = new HashMap<>();
+        current.forEach((group, here) -> requireNonNull(wanted.get(group)).forEach((partition, offset) -> {
+            if (offset.equals(here.get(partition))) {
+                same.computeIfAbsent(group, name -> new HashMap<>()).put(partition, offset);
+            }
+        }));
+        return same;
+    }
+
     /** The groups that keep a higher offset here than they have at the source. */
     Set<String> ahead() {
         return ahead;

@@ -126,7 +126,7 @@ public record GroupKinds(Set<String> shares) {
     }
 
     /** For each group that can be described, the topics that its members read. */
-    Map<String, Set<String>> topicsRead(Admin admin, Set<String> groups) {
+    public Map<String, Set<String>> topicsRead(Admin admin, Set<String> groups) {
         Map<String, Set<String>> topics = new HashMap<>();
         List<String> queues = groups.stream().filter(shares::contains).toList();
         Answers.of(admin.describeShareGroups(queues).describedGroups())

@@ -47,6 +47,7 @@ public final class GroupSync {
     private static final Duration CATCH_UP_POLL = Duration.ofMillis(100);
     private static final int CATCH_UP_POLLS = 4;
     private static final long USUAL_WAIT_MS = 10_000;
+    private static final Duration RENEW_EVERY = Duration.ofHours(1);
     private static final int NAMED = 5;
 
     private final LinkAdmin target;
@@ -56,6 +57,7 @@ public final class GroupSync {
     private final OffsetWarnings warnings;
     private final UnstartedShares unstarted;
     private final HeldOffsets held = new HeldOffsets();
+    private long renewedNanos = System.nanoTime() - RENEW_EVERY.toNanos();
 
     /** Why offsets are copied. */
     public enum Occasion {
@@ -252,6 +254,9 @@ public final class GroupSync {
         Map<String, KafkaFuture<Void>> sent = new HashMap<>();
         commits.changes().forEach((group, changes) -> sent.put(group, kinds.commit(committer.admin(), group, changes)));
         Answers.of(sent).failures().forEach(commits::failed);
+        if (occasion != Occasion.ROUND || System.nanoTime() - renewedNanos >= RENEW_EVERY.toNanos()) {
+            renew(kinds, commits.unchanged());
+        }
         if (!commits.withMembers().isEmpty()) {
             kinds.topicsRead(target.admin(), commits.withMembers())
                     .forEach((group, topics) -> commits.membersRead(
@@ -270,6 +275,18 @@ public final class GroupSync {
         commits.remember();
         warnings.ahead(commits.ahead());
         return commits.failures();
+    }
+
+    /**
+     * Commits offsets again, so that those of quiet partitions do not expire just when their groups move. A group with members here refuses
+     * that and needs none. An offset that expires all the same is copied anew.
+     */
+    private void renew(GroupKinds kinds, Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets) {
+        renewedNanos = System.nanoTime();
+        offsets.keySet().removeAll(kinds.shares());
+        Map<String, KafkaFuture<Void>> sent = new HashMap<>();
+        offsets.forEach((group, same) -> sent.put(group, kinds.commit(committer.admin(), group, same)));
+        var unused = Answers.of(sent);
     }
 
     /** The first few, for a message. */
