@@ -128,12 +128,16 @@ public final class OffsetTopic implements AutoCloseable {
     void write(String connector, Map<Map<String, ?>, Map<String, ?>> offsets, Duration timeout) {
         Producer<byte[], byte[]> writer = producer.get();
         List<Future<RecordMetadata>> writes = new ArrayList<>();
+        var records = table.records(name, connector, offsets);
+        boolean usable = false;
         try {
-            table.records(name, connector, offsets).forEach(record -> writes.add(writer.send(record)));
+            records.forEach(record -> writes.add(writer.send(record)));
             writes.forEach(write -> BrokerCalls.await(write, "write offsets to topic " + name, timeout));
+            usable = true;
         } finally {
-            if (!writes.stream().allMatch(Future::isDone)) {
-                // A later retry could overwrite what an operator or the task's successor has written since.
+            // A later retry could overwrite what an operator or the task's successor has written since. A producer
+            // that takes no record may have failed for good.
+            if (!usable && (writes.isEmpty() || !writes.stream().allMatch(Future::isDone))) {
                 producer.discard(writer);
                 writer.close(Duration.ZERO);
             }

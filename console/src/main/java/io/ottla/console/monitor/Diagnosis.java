@@ -78,10 +78,12 @@ public final class Diagnosis {
                         null,
                         node.downSinceMs()));
             } else if (sample == null) {
-                problems.add(new Problem(
-                        WARNING,
-                        "Node " + node.id() + " sends no figures, so problems, sizes, rates and lag are incomplete",
-                        "Check that it runs, and that this node reaches its HTTP port."));
+                problems.add(
+                        new Problem(
+                                WARNING,
+                                "Node " + node.id()
+                                        + " sends no figures, so problems, sizes, rates and lag are incomplete",
+                                "Check that it runs, that this node reaches its HTTP port, and that its certificate has not expired."));
             } else {
                 sample.disks().forEach(disk -> ofDisk(node.id(), disk).ifPresent(problems::add));
             }

@@ -150,6 +150,9 @@ public final class ClusterClients implements AutoCloseable {
             throw new IllegalStateException("cannot create a Kafka client: the node is stopping");
         }
         return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            if (method.getName().equals("equals") && method.getParameterCount() == 1) {
+                return isSame(proxy, arguments[0]);
+            }
             if (method.getName().equals("close")) {
                 open.remove(client);
             }
@@ -159,5 +162,11 @@ public final class ClusterClients implements AutoCloseable {
                 throw Objects.requireNonNullElse(e.getCause(), e);
             }
         });
+    }
+
+    /** The client itself would not know its proxy. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean isSame(Object proxy, Object other) {
+        return proxy == other;
     }
 }

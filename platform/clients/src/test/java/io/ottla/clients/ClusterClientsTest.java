@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,9 @@ class ClusterClientsTest {
             var producer = clients.producer("left-open", Map.of("enable.idempotence", false));
             clients.consumer("closed", Map.of()).close();
             assertThat(clients.openClients()).isEqualTo(1);
+            assertThat(List.of(producer).indexOf(producer))
+                    .as("a client equals itself")
+                    .isZero();
 
             clients.close();
 

@@ -75,6 +75,17 @@ public record CertificatesInUse(Supplier<Map<String, UsedCertificates>> byUse, B
         return lines;
     }
 
+    /** Whether each of these listeners presents an expired certificate, so that no new client can connect. */
+    boolean lockOut(List<Listener> listeners, Instant now) {
+        Map<String, UsedCertificates> all = byUse.get();
+        return !listeners.isEmpty()
+                && listeners.stream()
+                        .allMatch(listener -> Optional.ofNullable(all.get("listener " + listener.name()))
+                                .flatMap(used -> used.presented().stream().findFirst())
+                                .filter(certificate -> expiry(certificate).isBefore(now))
+                                .isPresent());
+    }
+
     @Override
     public MetricSnapshots collect() {
         return MetricSnapshots.of(CertificateFamilies.expiry(byUse.get()));

@@ -27,6 +27,7 @@ public final class SecurityWarnings implements HealthCheck {
     private final LinkCertificates links;
     private final SecretSteps secret;
     private final Setup setup;
+    private final InternalClients clients;
     private final AtomicReference<List<String>> logged = new AtomicReference<>(List.of());
 
     /** What a node was started with. */
@@ -59,6 +60,7 @@ public final class SecurityWarnings implements HealthCheck {
         this.certificates = certificates;
         this.links = links;
         this.secret = secret;
+        this.clients = clients;
         this.setup = new Setup(broker.authorizer().acls().isPresent(), clients.needsTickets());
     }
 
@@ -78,6 +80,10 @@ public final class SecurityWarnings implements HealthCheck {
         List<String> problems = problems();
         List<String> known = Objects.requireNonNull(logged.getAndSet(problems));
         problems.stream().filter(problem -> !known.contains(problem)).forEach(LOG::warn);
+        if (certificates.lockOut(
+                broker.settings().get().listeners(), broker.clock().instant())) {
+            return Health.notReady("the certificates of its listeners have expired");
+        }
         return problems.isEmpty() && !certificates.isOutdated().getAsBoolean()
                 ? Health.ready()
                 : new Health.Warning("a security setting or certificate needs attention: see the log");
@@ -96,6 +102,10 @@ public final class SecurityWarnings implements HealthCheck {
 
     private List<String> problems() {
         List<String> problems = new ArrayList<>(setup.problems(broker.metadata().image()));
+        broker.metadata().image().brokers().values().stream()
+                .filter(peer -> !clients.needsTickets() && !peer.fenced() && !clients.canReach(peer))
+                .forEach(peer -> problems.add("this node's services use a plaintext listener, which node " + peer.id()
+                        + " lacks: restart this node without it"));
         Duration notice = Duration.ofDays(broker.settings().get().getInt(EXPIRY_NOTICE));
         problems.addAll(certificates.expiring(broker.clock().instant(), notice));
         problems.addAll(links.problems());

@@ -20,6 +20,7 @@ import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -54,6 +55,9 @@ public final class KafkaFailures {
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof UnknownTopicOrPartitionException) {
             return HttpError.coded(TOPIC_OR_PARTITION_UNKNOWN, "This server does not host this topic-partition.");
+        }
+        if (failure instanceof SslAuthenticationException) {
+            return HttpError.of(503, "This node and a broker do not accept each other's certificates: " + message);
         }
         if (failure instanceof AuthenticationException) {
             return HttpError.coded(40101, message);
