@@ -6,6 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.testkit.OttlaTest;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,12 +32,21 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.requests.RequestHeader;
+import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +90,27 @@ class TransactionsTest {
         List<String> committed = read("read_committed", 30);
         assertThat(committed).hasSize(30).allMatch(value -> value.startsWith("yes-"));
         assertThat(read("read_uncommitted", 60)).hasSize(60);
+    }
+
+    /** KafkaJS shows aborted records if they come in another order. */
+    @Test
+    void aFetchListsAbortedTransactionsByTheirFirstOffsets() throws IOException {
+        try (KafkaProducer<String, String> outer = producer("outer", Map.of());
+                KafkaProducer<String, String> inner = producer("inner", Map.of())) {
+            for (KafkaProducer<String, String> producer : List.of(outer, inner)) {
+                producer.initTransactions();
+                producer.beginTransaction();
+                send(producer, 0, "tea");
+            }
+            inner.abortTransaction();
+            await().until(() -> endOffset("read_uncommitted") == 3);
+            outer.abortTransaction();
+            await().until(() -> endOffset("read_committed") == 4);
+        }
+
+        assertThat(fetchCommitted().abortedTransactions())
+                .extracting(FetchResponseData.AbortedTransaction::firstOffset)
+                .containsExactly(0L, 1L);
     }
 
     @Test
@@ -277,6 +312,30 @@ class TransactionsTest {
     private long endOffset(String isolation) {
         try (KafkaConsumer<String, String> consumer = consumer(isolation)) {
             return consumer.endOffsets(PARTITIONS).get(PARTITIONS.get(0));
+        }
+    }
+
+    /** The answer for partition 0 as it is on the wire, which Kafka's consumer does not show. */
+    private FetchResponseData.PartitionData fetchCommitted() throws IOException {
+        RequestHeader header = new RequestHeader(ApiKeys.FETCH, (short) 12, "test", 1);
+        FetchRequestData fetch = new FetchRequestData()
+                .setIsolationLevel(IsolationLevel.READ_COMMITTED.id())
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic(TOPIC)
+                        .setPartitions(
+                                List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1_000_000)))));
+        byte[] request = Utils.toArray(
+                RequestUtils.serialize(header.data(), header.headerVersion(), fetch, header.apiVersion()));
+        String address = cluster.bootstrapServers();
+        try (Socket socket = new Socket(Utils.getHost(address), Utils.getPort(address))) {
+            socket.setSoTimeout(30_000);
+            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+            out.writeInt(request.length);
+            out.write(request);
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            var response = (FetchResponse)
+                    AbstractResponse.parseResponse(ByteBuffer.wrap(in.readNBytes(in.readInt())), header);
+            return response.data().responses().get(0).partitions().get(0);
         }
     }
 

@@ -117,6 +117,34 @@ class FlowTest {
     }
 
     @Test
+    void aGroupThatReadsOnlyOtherTopicsOnTheTargetIsAProblemUntilItStops() {
+        create("split");
+        write("split", 0, 10);
+        result(targetAdmin
+                .createTopics(List.of(new NewTopic("other", 1, (short) 1)))
+                .all());
+        soon(() -> result(sourceAdmin
+                .alterConsumerGroupOffsets("team", Map.of(new TopicPartition("split", 0), new OffsetAndMetadata(0)))
+                .all()));
+        Mirror mirror;
+        try (var member = target.consumer("test", Map.of("group.id", "team"))) {
+            member.subscribe(List.of("other"));
+            soon(() -> {
+                member.poll(Duration.ofMillis(50));
+                assertThat(member.assignment()).isNotEmpty();
+            });
+
+            mirror = start("split", SOURCE);
+
+            soon(() -> assertThat(mirror.status().toString()).contains("its offsets in split.split are not copied"));
+        }
+        soon(() -> assertThat(
+                        result(targetAdmin.listConsumerGroupOffsets("team").partitionsToOffsetAndMetadata()))
+                .containsEntry(new TopicPartition("split.split", 0), new OffsetAndMetadata(0)));
+        soon(() -> assertThat(mirror.status().toString()).doesNotContain("group team"));
+    }
+
+    @Test
     void anotherProcessContinuesAndNoticesARecreatedTopic() {
         create("shared");
         write("shared", 0, 10);

@@ -132,4 +132,15 @@ class ProducerStatesTest {
     private static TransactionMarker abort(long producerId) {
         return new TransactionMarker(producerId, (short) 0, 1, false, 100, 0);
     }
+
+    @Test
+    void aProducerOfOldTimestampsIsNotSilentWhileItWrites() {
+        producers.setTime(5_000);
+        producers.append(batch(7, 0, 0, false));
+
+        producers.expire(5_999, 1_000);
+        assertThat(producers.knows(7)).isTrue();
+        producers.expire(6_000, 1_000);
+        assertThat(producers.knows(7)).isFalse();
+    }
 }

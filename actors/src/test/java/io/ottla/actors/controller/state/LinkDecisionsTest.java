@@ -90,6 +90,19 @@ class LinkDecisionsTest {
         assertThat(Links.replicaSettings(cluster.image(), cluster.topic())).containsEntry("retention.ms", "1000");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 30000", "60000, 60000"})
+    void compactsNoYoungRecordUntilTheTopicIsWritable(String set, String whileMirrored) {
+        LinkedCluster linked = LinkedCluster.withMirror(1, "config.min.compaction.lag.ms=" + set);
+        assertThat(Links.replicaSettings(linked.image(), linked.topic()))
+                .containsEntry("min.compaction.lag.ms", whileMirrored);
+
+        linked.command("failover");
+        linked.report(linked.ended(0, 0));
+
+        assertThat(Links.replicaSettings(linked.image(), linked.topic())).containsEntry("min.compaction.lag.ms", set);
+    }
+
     @Test
     void snapshotsKeepLinksAndMirrors() {
         cluster.command("failover");

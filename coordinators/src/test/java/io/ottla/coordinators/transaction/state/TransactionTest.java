@@ -206,6 +206,17 @@ class TransactionTest {
     }
 
     @Test
+    void aCommitThatLostToAnAbortIsFencedBeforeAndAfterTheMarkers() {
+        InitResult producer = transaction.init();
+        transaction.add(producer, ORDERS);
+        transaction.end(producer, false, true);
+
+        assertThat(transaction.end(producer, true, true).error()).isEqualTo(Errors.PRODUCER_FENCED);
+        transaction.writeMarkers();
+        assertThat(transaction.end(producer, true, true).error()).isEqualTo(Errors.PRODUCER_FENCED);
+    }
+
+    @Test
     void anEndOfTheNextTransactionWaitsForTheFormer() {
         InitResult next = ending();
 
