@@ -216,7 +216,11 @@ class TieredTopicsTest {
 
         admin.deleteTopics(List.of("deleted")).all().get();
 
-        await().atMost(PATIENCE).until(() -> files(folder, "").equals(List.of(folder.resolve("deleted"))));
+        await().atMost(PATIENCE)
+                .until(() -> files(folder, "").stream()
+                        .filter(file -> !file.getFileName().toString().startsWith("swept-"))
+                        .toList()
+                        .equals(List.of(folder.resolve("deleted"))));
         assertThat(topic("deleted").write(50, 2_050).awaitTrimmedTo(900).readFrom(0))
                 .isEqualTo(numbers(50, 2_050));
     }

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.TopicDescription;
 
-/** Finds the source's topics that a link mirrors from the flow's target. A copy under the same name would circle for ever, and
- * the flow would write its settings onto the original. Blocks. */
+/**
+ * Finds the source's topics that a link mirrors from the flow's target. A copy under the same name would circle for ever, and the flow
+ * would write its settings onto the original. Blocks.
+ */
 final class Circles {
     private final Flow flow;
     private final Cluster source;

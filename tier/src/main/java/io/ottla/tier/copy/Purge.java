@@ -7,14 +7,15 @@ import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
 import io.ottla.tier.store.StoredObject;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
 public final class Purge {
     private static final Logger LOG = LoggerFactory.getLogger(Purge.class);
     private static final int KEYS_AT_ONCE = 50_000;
-    private static final String MARKER = "deleted at ";
 
     private final ObjectStore store;
 
@@ -37,10 +37,10 @@ public final class Purge {
     }
 
     /** Marks the folders of a topic whose deletion is committed, and deletes what it owns in them. Returns the bytes deleted. */
-    public long ofTopic(List<String> folders, Instant now) throws IOException {
+    public long ofTopic(List<String> folders) throws IOException {
         for (String folder : folders) {
             if (!holdsAnotherManifest(folder)) {
-                mark(folder, now);
+                store.put(Keys.deleted(folder), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
             }
         }
         long bytes = 0;
@@ -48,10 +48,6 @@ public final class Purge {
             bytes += empty(folder);
         }
         return bytes;
-    }
-
-    private void mark(String folder, Instant now) throws IOException {
-        store.put(Keys.deleted(folder), Content.of((MARKER + now + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
@@ -65,53 +61,46 @@ public final class Purge {
         long bytes = 0;
         for (String name : store.folders(keys.clusterId())) {
             Optional<String> folder = Keys.topicId(name).filter(known.negate()).map(keys::topic);
-            Optional<String> marker = folder.isPresent() ? marker(store, folder.get()) : Optional.empty();
-            if (marker.isEmpty()) {
-                continue;
-            }
-            bytes += empty(folder.get());
-            Optional<Instant> marked = timeOf(marker.get());
-            if (marked.isEmpty()) {
-                mark(folder.get(), now);
-            } else if (keepMs >= 0
-                    && marked.get().until(now, ChronoUnit.MILLIS) >= keepMs
-                    && holdsOneObject(folder.get())) {
-                store.delete(Keys.deleted(folder.get()));
+            if (folder.isPresent() && isMarked(store, folder.get())) {
+                bytes += empty(folder.get());
+                ageMarker(folder.get(), now, keepMs);
             }
         }
         return bytes;
     }
 
-    /** Empty for the marker of version 0.2.0, which has no time. */
-    private static Optional<Instant> timeOf(String marker) {
-        try {
-            return Optional.of(Instant.parse(marker.replace(MARKER, "").strip()));
-        } catch (DateTimeParseException noTime) {
-            return Optional.empty();
+    /** The first sweep notes its time in a key, because no object may change (safety rule T3). A later one deletes the note and the marker. */
+    private void ageMarker(String folder, Instant now, long keepMs) throws IOException {
+        Map<String, Long> notes = new HashMap<>();
+        LongAdder others = new LongAdder();
+        store.list(
+                folder,
+                object -> Keys.sweptAtMs(folder, object.key())
+                        .ifPresentOrElse(ms -> notes.put(object.key(), ms), others::increment));
+        if (keepMs < 0 || others.sum() != 1) {
+            return;
         }
-    }
-
-    private boolean holdsOneObject(String folder) throws IOException {
-        LongAdder objects = new LongAdder();
-        store.list(folder, object -> objects.increment());
-        return objects.sum() == 1;
+        if (notes.isEmpty()) {
+            store.put(Keys.swept(folder, now.toEpochMilli()), Content.of("swept\n".getBytes(StandardCharsets.UTF_8)));
+        } else if (now.toEpochMilli() - Collections.max(notes.values()) >= keepMs) {
+            // The marker goes last: no sweep would look at a note without it.
+            for (String note : notes.keySet()) {
+                store.delete(note);
+            }
+            store.delete(Keys.deleted(folder));
+        }
     }
 
     /** Whether a topic's folder has the marker of its deletion. */
     public static boolean isMarked(ObjectStore store, String topicFolder) throws IOException {
-        return marker(store, topicFolder).isPresent();
-    }
-
-    private static Optional<String> marker(ObjectStore store, String topicFolder) throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
-            store.get(Keys.deleted(topicFolder), text);
-            return Optional.of(text.toString(StandardCharsets.UTF_8));
+            store.get(Keys.deleted(topicFolder), OutputStream.nullOutputStream());
+            return true;
         } catch (StoreException failure) {
             if (failure.kind() != StoreException.Kind.MISSING) {
                 throw failure;
             }
-            return Optional.empty();
+            return false;
         }
     }
 
@@ -139,7 +128,8 @@ public final class Purge {
             some.clear();
             kept.reset();
             store.list(folder, object -> {
-                if (markers.contains(object.key())) {
+                if (markers.contains(object.key())
+                        || Keys.sweptAtMs(folder, object.key()).isPresent()) {
                     return;
                 }
                 if (taken.isPresent() && !taken.get().covers(object.key())) {

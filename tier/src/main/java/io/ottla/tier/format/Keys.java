@@ -1,6 +1,7 @@
 package io.ottla.tier.format;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -9,7 +10,8 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  * CLUSTER/store-ID                    binds the store to the cluster
- * CLUSTER/TOPIC/deleted               stays after a topic's deletion
+ * CLUSTER/TOPIC/deleted               marks the folder of a deleted topic
+ * CLUSTER/TOPIC/swept-MS              since when that marker is all there is
  * CLUSTER/TOPIC/taken-over            what another cluster owns of the folder
  * CLUSTER/TOPIC/P/m/STAMP             a manifest
  * CLUSTER/TOPIC/P/d/STAMP.N.log       a piece of an entry: whole batches, as on disk
@@ -17,6 +19,8 @@ import org.apache.kafka.common.Uuid;
  * </pre>
  */
 public record Keys(String clusterId) {
+    private static final String SWEPT = "/swept-";
+
     /** The object that a store must have to be the cluster's. */
     public String store(String storeId) {
         return clusterId + "/store-" + storeId;
@@ -50,6 +54,19 @@ public record Keys(String clusterId) {
     /** The marker of a deleted topic. */
     public static String deleted(String topicFolder) {
         return topicFolder + "/deleted";
+    }
+
+    /** The note that a sweep found nothing but the marker in a deleted topic's folder at this time. */
+    public static String swept(String topicFolder, long timeMs) {
+        return topicFolder + SWEPT + timeMs;
+    }
+
+    /** The time of such a note; empty for any other key. */
+    public static OptionalLong sweptAtMs(String topicFolder, String key) {
+        String prefix = topicFolder + SWEPT;
+        return key.startsWith(prefix) && key.substring(prefix.length()).matches("\\d{1,18}")
+                ? OptionalLong.of(Long.parseLong(key.substring(prefix.length())))
+                : OptionalLong.empty();
     }
 
     /** The {@link TakeOver} of a topic's folder. */

@@ -160,11 +160,10 @@ final class Janitor {
     private void purge(Uuid topicId, Tombstone tombstone) {
         TopicPurge purge = new TopicPurge(shared.binding().keys().topic(topicId), tombstone);
         boolean waited = doubted.contains(topicId);
-        Instant now = Instant.ofEpochMilli(host.wallMs());
         AtomicBoolean ended = new AtomicBoolean();
         run(
                 indexes -> {
-                    OptionalLong bytes = purge.run(indexes, waited, now);
+                    OptionalLong bytes = purge.run(indexes, waited);
                     ended.set(bytes.isPresent());
                     return bytes.orElse(0);
                 },

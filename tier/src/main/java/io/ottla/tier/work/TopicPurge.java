@@ -7,7 +7,6 @@ import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.StoreHistory;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -24,7 +23,7 @@ record TopicPurge(String folder, Tombstone tombstone) {
      * @param waited whether another cluster has had the time to delete the manifests that its commits have replaced
      * @return the bytes deleted; empty if that time must pass first
      */
-    OptionalLong run(Indexes indexes, boolean waited, Instant now) throws IOException {
+    OptionalLong run(Indexes indexes, boolean waited) throws IOException {
         // The marker is put after this check, and before the first deletion.
         if (!Purge.isMarked(indexes.store(), folder)) {
             boolean doubtful = false;
@@ -50,9 +49,7 @@ record TopicPurge(String folder, Tombstone tombstone) {
             }
         }
         return OptionalLong.of(new Purge(indexes.store())
-                .ofTopic(
-                        Stream.concat(Stream.of(folder), tombstone.adopted().stream())
-                                .toList(),
-                        now));
+                .ofTopic(Stream.concat(Stream.of(folder), tombstone.adopted().stream())
+                        .toList()));
     }
 }

@@ -35,8 +35,9 @@ class PurgeTest {
 
     @Test
     void aMarkerGoesWhenItIsOldAndTakesLateWritesAlong() throws IOException {
-        new Purge(store).ofTopic(List.of(FOLDER), Instant.EPOCH);
+        new Purge(store).ofTopic(List.of(FOLDER));
 
+        assertThat(sweep(0, WEEK_MS)).hasSize(1);
         assertThat(sweep(WEEK_MS - 1, WEEK_MS)).hasSize(1);
         assertThat(sweep(WEEK_MS, -1)).hasSize(1);
         store.put(FOLDER + "/0/d/late", Content.of(new byte[1]));
@@ -44,7 +45,7 @@ class PurgeTest {
     }
 
     @Test
-    void theMarkerOfAnEarlierVersionAgesFromItsFirstSweep() throws IOException {
+    void aMarkerAgesFromItsFirstSweep() throws IOException {
         store.put(Keys.deleted(FOLDER), Content.of("deleted\n".getBytes(StandardCharsets.UTF_8)));
 
         assertThat(sweep(5 * WEEK_MS, WEEK_MS)).hasSize(1);
