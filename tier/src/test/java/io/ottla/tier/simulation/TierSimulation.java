@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("part:tier")
 class TierSimulation {
     private static final int ENOUGH_FOR_EVERY_EVENT = 30;
+    private static final int MOST_FOR_EVERY_EVENT = 100;
 
     @Test
     void keepsEveryInvariant() {
@@ -27,6 +28,12 @@ class TierSimulation {
             seen.addAll(new TierRun(seed, Optional.empty()).run());
         }
         if (seeds.length >= ENOUGH_FOR_EVERY_EVENT) {
+            // Any change of the store's calls changes what a seed does, so a rare event may need further seeds.
+            for (long seed = seeds.length;
+                    seed < MOST_FOR_EVERY_EVENT && seen.size() < World.Event.values().length;
+                    seed++) {
+                seen.addAll(new TierRun(seed, Optional.empty()).run());
+            }
             assertThat(seen).containsExactly(World.Event.values());
         }
     }
