@@ -78,12 +78,7 @@ class LostCopiesTest {
     @ValueSource(ints = {1, 2})
     void anUncleanElectionTakesWhoLacksTheEndBeforeACopyThatHasOnlyBegun(int level) {
         MetadataImage alone = Clusters.inSync(three(level), "orders", 1);
-        Reassignment away = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(4, 2, 3)));
-        MetadataImage moving = MetadataReplay.replay(
-                alone,
-                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
-                        .reassign(alone, away, true)
-                        .events());
+        MetadataImage moving = movingFromOneToFour(alone);
         assertThat(orders(moving).replicas()).containsExactly(4, 2, 3, 1);
 
         MetadataImage dark = Clusters.fenced(moving, 1);
@@ -95,12 +90,7 @@ class LostCopiesTest {
     void onlyAnOperatorElectsTheUnfinishedCopyOfAMove() {
         MetadataImage alone = Clusters.configured(
                 Clusters.inSync(three(2), "orders", 1), "orders", "unclean.leader.election.enable", "true");
-        Reassignment away = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(4, 2, 3)));
-        MetadataImage moving = MetadataReplay.replay(
-                alone,
-                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
-                        .reassign(alone, away, true)
-                        .events());
+        MetadataImage moving = movingFromOneToFour(alone);
 
         MetadataImage dark = Clusters.fenced(moving, 2, 3, 1);
 
@@ -314,5 +304,14 @@ class LostCopiesTest {
 
     private static PartitionImage orders(MetadataImage image) {
         return Clusters.partition(image, "orders", 0);
+    }
+
+    private static MetadataImage movingFromOneToFour(MetadataImage image) {
+        Reassignment away = new Reassignment(new PartitionName("orders", 0), Optional.of(List.of(4, 2, 3)));
+        return MetadataReplay.replay(
+                image,
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                        .reassign(image, away, true)
+                        .events());
     }
 }
