@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime;
 
+import java.util.concurrent.atomic.AtomicReference;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
@@ -35,32 +36,53 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 @Tag("part:streams")
 class InputsTest extends OnCluster {
+    private static final long HOUR_MS = 3_600_000;
+
+    private final AtomicLong aheadMs = new AtomicLong();
     private final StreamsBuilder builder = new StreamsBuilder();
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
     @Test
     void aQuietTableDelaysOnlyTheFirstBatchOfABacklog() {
-        long hourMs = 3_600_000;
-        settings.put("max.task.idle.ms", hourMs);
+        // Under at least once each jump of the clock would count as a freeze, which suspends the task.
+        settings.put("processing.guarantee", "exactly_once_v2");
+        settings.put("max.task.idle.ms", HOUR_MS);
         createTopic(id + "-table");
         writeTo(id + "-table", "k");
         write(Collections.nCopies(20_000, "k").toArray(String[]::new));
         AtomicInteger joined = new AtomicInteger();
         builder.stream(id).join(builder.table(id + "-table"), (left, right) -> joined.incrementAndGet());
-        AtomicLong aheadMs = new AtomicLong();
-        Time clock = (Time) wrap(
-                Time.class, Time.SYSTEM, "milliseconds", (real, none) -> System.currentTimeMillis() + aheadMs.get());
-        Properties properties = new Properties();
-        properties.putAll(settings);
-        try (var streams = new KafkaStreams(builder.build(), properties, clients, clock)) {
+        try (var streams = withOwnClock()) {
             streams.start();
             await(() -> streams.state() == KafkaStreams.State.RUNNING
                     && activeTask(streams).endOffsets().get(new TopicPartition(id, 0)) >= 0);
             assertThat(joined).hasValue(0);
             // The clock stands again as soon as the first batch has run.
-            await(() -> joined.get() > 0 || aheadMs.addAndGet(hourMs) < 0);
+            await(() -> joined.get() > 0 || aheadMs.addAndGet(HOUR_MS) < 0);
             await(() -> joined.get() == 20_000);
         }
+    }
+
+    @Test
+    void afterAFreezeNoRecordIsProcessedUntilTheGroupHasAnsweredTwice() {
+        settings.put("heartbeat.interval.ms", 500);
+        write("before", "after");
+        List<Double> answers = new CopyOnWriteArrayList<>();
+        AtomicReference<KafkaStreams> instance = new AtomicReference<>();
+        builder.stream(id).foreach((key, value) -> {
+            instance.get().metrics().values().stream()
+                    .filter(metric -> metric.metricName().name().equals("heartbeat-total"))
+                    .map(metric -> (Double) metric.metricValue())
+                    .max(Double::compare)
+                    .ifPresent(answers::add);
+            aheadMs.set(HOUR_MS);
+        });
+        try (var streams = withOwnClock()) {
+            instance.set(streams);
+            streams.start();
+            await(() -> answers.size() == 2);
+        }
+        assertThat(answers.get(1)).isGreaterThanOrEqualTo(answers.get(0) + 2);
     }
 
     @ParameterizedTest
@@ -175,6 +197,14 @@ class InputsTest extends OnCluster {
         start(builder);
         assertThat(failure.get()).hasMessageContaining("closed");
         assertThat(committed(id)).isLessThan(1);
+    }
+
+    private KafkaStreams withOwnClock() {
+        Time clock = (Time) wrap(
+                Time.class, Time.SYSTEM, "milliseconds", (real, none) -> System.currentTimeMillis() + aheadMs.get());
+        Properties properties = new Properties();
+        properties.putAll(settings);
+        return new KafkaStreams(builder.build(), properties, clients, clock);
     }
 
     private static TaskMetadata activeTask(KafkaStreams streams) {
