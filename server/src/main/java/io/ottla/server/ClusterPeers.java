@@ -164,6 +164,14 @@ final class ClusterPeers implements PeerNodes {
     }
 
     @Override
+    public NodeKey leaseKey() {
+        List<NodeKey> keys = NodeSecret.leaseKeys(broker.metadata().image()).stream()
+                .map(NodeKey::of)
+                .toList();
+        return keys.isEmpty() ? own : keys.get(0).alsoAccepting(keys.subList(1, keys.size()));
+    }
+
+    @Override
     public NodeKey callKey(int nodeId) {
         if (nodeId != ownId()) {
             return Optional.ofNullable(found.get(nodeId))

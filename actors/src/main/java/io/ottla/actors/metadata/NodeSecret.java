@@ -1,5 +1,8 @@
 package io.ottla.actors.metadata;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,6 +27,9 @@ public final class NodeSecret {
     /** During a replacement: first the coming secret, then the former one. */
     static final String OTHER = "other.secret";
 
+    /** The key of the leases that were given out before the last replacement. */
+    static final String FORMER_LEASES = "former.lease.key";
+
     private static final String ONLY_OVER_TLS = "only.over.tls";
     private static final int BYTES = 32;
 
@@ -37,6 +43,28 @@ public final class NodeSecret {
     /** The coming or the former secret during a replacement. Nodes accept it, and sign nothing with it. */
     public static Optional<byte[]> inTransition(MetadataImage image) {
         return Optional.ofNullable(image.config(PLACE).get(OTHER)).map(Base64.getDecoder()::decode);
+    }
+
+    /**
+     * The keys of the receipts of stored leases, the one that signs first. No node can sign again what workers hold, so a key
+     * outlasts one replacement. It tells nothing of its secret, and a receipt is worthless without its lease's random number.
+     */
+    public static List<byte[]> leaseKeys(MetadataImage image) {
+        return Stream.concat(
+                        accepted(image).stream().map(NodeSecret::leaseKey),
+                        Stream.ofNullable(image.config(PLACE).get(FORMER_LEASES))
+                                .map(Base64.getDecoder()::decode))
+                .toList();
+    }
+
+    private static byte[] leaseKey(byte[] secret) {
+        try {
+            MessageDigest hash = MessageDigest.getInstance("SHA-256");
+            hash.update("leases".getBytes(StandardCharsets.UTF_8));
+            return hash.digest(secret);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this JDK has no SHA-256", e);
+        }
     }
 
     /** The secrets whose signatures count, the current one first. */

@@ -1,6 +1,7 @@
 package io.ottla.actors.metadata;
 
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -112,6 +113,11 @@ public final class SecretReplacement {
                 : List.of(
                         set(NodeSecret.NAME, stored.getOrDefault(NodeSecret.OTHER, "")),
                         set(NodeSecret.OTHER, stored.getOrDefault(NodeSecret.NAME, "")),
+                        set(
+                                NodeSecret.FORMER_LEASES,
+                                Base64.getEncoder()
+                                        .encodeToString(
+                                                NodeSecret.leaseKeys(image).get(0))),
                         set(STEP, step() + 1));
     }
 

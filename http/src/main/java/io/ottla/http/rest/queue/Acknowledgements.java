@@ -50,12 +50,13 @@ public final class Acknowledgements {
      */
     public CompletionStage<List<ObjectNode>> send(Call call, String group, String path, List<Said> all) {
         NodeKey key = peers.key();
+        NodeKey leaseKey = peers.leaseKey();
         List<CompletableFuture<ObjectNode>> outcomes = new ArrayList<>();
         Map<Integer, List<Passed>> elsewhere = new HashMap<>();
         for (Said said : all) {
             CompletableFuture<ObjectNode> outcome = new CompletableFuture<>();
             outcomes.add(outcome);
-            Optional<StoredLease> stored = StoredLease.verified(key, said.receipt(), call.caller(), group);
+            Optional<StoredLease> stored = StoredLease.verified(leaseKey, said.receipt(), call.caller(), group);
             LeaseReceipt receipt = stored.isPresent()
                     ? null
                     : LeaseReceipt.verified(key, said.receipt(), call.caller(), group)

@@ -156,7 +156,7 @@ final class QueueMember implements Runnable {
                 member,
                 calls,
                 leaseRequests,
-                lease -> lease.receipt(settings.peers().key(), queue));
+                lease -> lease.receipt(settings.peers().leaseKey(), queue));
         ShareFetcher fetches = new ShareFetcher(
                 member,
                 leaseRequests,

@@ -19,6 +19,11 @@ public interface PeerNodes {
     /** The key of what nodes sign and store. It comes from the cluster's secret. Ask anew each time. */
     NodeKey key();
 
+    /** The key of the receipts of stored leases. Its seals outlast one replacement of the cluster's secret. Ask anew each time. */
+    default NodeKey leaseKey() {
+        return key();
+    }
+
     /**
      * The key of the calls that are passed on to a node, once {@link #url} has found that node. Ask anew each time. For
      * this node's own id, it verifies the calls that arrive.

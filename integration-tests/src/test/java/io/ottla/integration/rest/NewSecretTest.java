@@ -12,16 +12,19 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 
-/** A member that has had no call since its node restarted does not run, and only its record says that it exists. */
-class IdleMemberTest {
+/** What HTTP clients hold outlasts a replacement of the cluster's secret. */
+class NewSecretTest {
     private static final ConfigResource SECRET = new ConfigResource(ConfigResource.Type.TOPIC, "/nodes");
+    private static final String HOUR = "lease_ms=3600000";
     private static final String V2 = "application/vnd.kafka.v2+json";
 
+    /** A member that has had no call since its node restarted does not run, and only its record says that it exists. */
     @Test
-    void outlastsANewSecret() throws Exception {
+    void anIdleMemberOutlastsIt() throws Exception {
         try (OttlaCluster cluster = SmallClusters.builder().start();
                 Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             replaceSecret(admin, 1);
@@ -39,6 +42,24 @@ class IdleMemberTest {
                             .get("/consumers/readers/instances/idle/subscription")
                             .status())
                     .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aReceiptOutlastsOneReplacement() throws Exception {
+        try (OttlaCluster cluster = SmallClusters.builder()
+                        .set("share.coordinator.state.topic.num.partitions", "1")
+                        .start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            QueueCalls queue = new QueueCalls(cluster, admin, new NewTopic("jobs", 1, (short) 1));
+            queue.produce("first", "second");
+            var jobs = List.of(queue.lease(1, HOUR).get(0), queue.lease(1, HOUR).get(0));
+
+            replaceSecret(admin, 1);
+            queue.settle(1, jobs.get(0), "accept");
+            replaceSecret(admin, 2);
+
+            assertThat(queue.say(1, jobs.get(1), "accept").status()).isEqualTo(400);
         }
     }
 
