@@ -374,6 +374,41 @@ class BalancerTest {
         assertThat(movers()).containsExactly(Mover.HEALING);
     }
 
+    @Test
+    void aDecommissionBecomesARepairWhenItsBrokerIsLost() {
+        beginSlowDecommission();
+
+        cluster.stop(cluster.brokers.get(4));
+        cluster.runUntil(() -> !movers().contains(Mover.DECOMMISSION));
+
+        assertThat(movers()).containsExactly(Mover.HEALING);
+    }
+
+    @Test
+    void aDecommissionChoosesAnotherTargetLongBeforeTheFirstCountsAsLost() {
+        beginSlowDecommission();
+        long stoppedMs = cluster.nowMs;
+        int target = targets().iterator().next();
+
+        cluster.stop(cluster.brokers.get(target));
+        cluster.runUntil(() -> !targets().contains(target) && !targets().isEmpty());
+
+        assertThat(cluster.nowMs - stoppedMs).isLessThan(120_000);
+    }
+
+    private void beginSlowDecommission() {
+        cluster.join(1, 2, 3, 4).set(BalanceMode.SETTING, "off");
+        cluster.create("orders", 8, 2, 5_000 * GB);
+        cluster.set(DrainedBrokers.SETTING, 4);
+        cluster.step();
+    }
+
+    private Set<Integer> targets() {
+        return cluster.sizes.keySet().stream()
+                .flatMap(id -> cluster.partition(id).addingReplicas().stream())
+                .collect(Collectors.toSet());
+    }
+
     private BalanceOrders ordersToMove(int partition) {
         Uuid id = cluster.image.topics().topic("orders").orElseThrow().id();
         Move move = new Move(Goal.REPLICAS, id, "orders", partition, 1, 4, "/disk0", "/disk0", 0, "");

@@ -118,15 +118,20 @@ final class Patient {
         return chosen;
     }
 
-    /** A replica is not waited for on a broker that went away for good before it had it. */
+    /** A replica is not waited for on a broker that went away for good before it had it, nor by a decommission on one that is away. */
     private Optional<List<Integer>> withoutLostTargets() {
-        boolean waitsForLost = image.addingReplicas().stream().anyMatch(id -> !roster.isStaying(id));
+        boolean waitsForLost = image.addingReplicas().stream()
+                .anyMatch(id -> !roster.isStaying(id)
+                        || (image.isMovedBy(Mover.DECOMMISSION)
+                                && roster.absences.away().contains(id)));
         return waitsForLost ? Optional.of(Moves.holders(image)) : Optional.empty();
     }
 
-    /** What an operator adds to a partition that has lost a replica is a repair, which no throttle may hold back. */
+    /** What is added to a partition that has lost a replica is a repair, which no throttle may hold back. */
     private Optional<List<Integer>> unthrottled() {
-        boolean repairs = image.isMovedBy(Mover.OPERATOR)
+        boolean throttled = image.isMovedBy(Mover.OPERATOR)
+                || (image.isMovedBy(Mover.DECOMMISSION) && image.isr().size() < wanted);
+        boolean repairs = throttled
                 && Moves.onlyAdds(image)
                 && Moves.original(image).stream().anyMatch(roster.absences.lost()::contains);
         return repairs ? Optional.of(image.replicas()) : Optional.empty();
