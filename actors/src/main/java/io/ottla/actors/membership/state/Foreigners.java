@@ -54,7 +54,8 @@ public final class Foreigners {
         }
         boolean nobodyIsLeft =
                 clusters.keySet().containsAll(join) && clusters.keySet().containsAll(remembered);
-        return Collections.disjoint(join, remembered) || (nobodyIsLeft && !votesAlone);
+        boolean awaitsNobody = votesAlone || remembered.isEmpty();
+        return (awaitsNobody && Collections.disjoint(join, remembered)) || (nobodyIsLeft && !votesAlone);
     }
 
     /** Why the start is refused, once the own cluster has had its time to answer. */

@@ -20,6 +20,11 @@ class ForeignersTest {
     }
 
     @Test
+    void aNodeWaitsForThoseThatItRemembersAlthoughItsJoinAddressHasANewOwner() {
+        assertThat(strangerAtThird(THIRD).blockStart(Set.of(SECOND), false)).isFalse();
+    }
+
+    @Test
     void aGreetingFromANodeThatWasNotAskedBlocksNothing() {
         assertThat(strangerAtThird().blockStart(Set.of(), true)).isFalse();
     }
