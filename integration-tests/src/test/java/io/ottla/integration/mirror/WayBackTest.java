@@ -212,6 +212,21 @@ class WayBackTest {
         }
     }
 
+    @Test
+    void aGroupThatIsResetAtAFlowsSourceGoesBackAtItsTarget() {
+        EAST.create("replay", "a", "b", "c", "d");
+        EAST.commit("replay", 3);
+        try (RunningFlow flow = new RunningFlow(
+                "replay", EAST, WEST, "sync.group.offsets.enabled=true", "sync.group.offsets.interval.seconds=1")) {
+            soon(() -> assertThat(WEST.committed("replay")).containsValue(3L));
+
+            EAST.commit("replay", 1);
+
+            soon(() ->
+                    assertThat(WEST.committed("replay")).as("%s", flow.status()).containsValue(1L));
+        }
+    }
+
     private static List<ConsumerRecord<byte[], byte[]>> syncsOf(String topic) {
         return RunningFlow.records(EAST, "mm2-offset-syncs.there.internal", "read_committed").stream()
                 .filter(sync -> new String(sync.key(), UTF_8).contains(topic))

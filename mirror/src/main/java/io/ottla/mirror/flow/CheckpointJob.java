@@ -2,6 +2,7 @@ package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import io.ottla.admin.group.GroupPositions;
 import io.ottla.clients.TopicState;
@@ -43,7 +44,7 @@ final class CheckpointJob extends FlowJob {
     private final Map<Key, Checkpoint> written = new HashMap<>();
 
     /** The offsets that the groups have from this flow. Before its first commit, a group's oldest known checkpoint stands in. */
-    private final Map<Key, Long> given = new HashMap<>();
+    private final Map<Key, Checkpoint> given = new HashMap<>();
 
     private final EpochEnds epochEnds = new EpochEnds(source);
     private final SiblingCheckpoints siblings = new SiblingCheckpoints(flow, target);
@@ -89,7 +90,7 @@ final class CheckpointJob extends FlowJob {
         Set<String> existing = new HashSet<>(groups);
         written.keySet().removeIf(key -> !existing.contains(key.group()));
         given.keySet().removeIf(key -> !existing.contains(key.group()));
-        written.forEach((key, checkpoint) -> given.putIfAbsent(key, checkpoint.downstreamOffset()));
+        written.forEach(given::putIfAbsent);
         var copies = target.topics(name -> true);
         topicId = sameTopic(copies, flow.rules().checkpointTopic(), topicId);
         if (commit) {
@@ -228,29 +229,28 @@ final class CheckpointJob extends FlowJob {
 
     private void commit(String group, List<Checkpoint> checkpoints) {
         Map<TopicPartition, OffsetAndMetadata> present = committed(target, group);
-        Map<TopicPartition, OffsetAndMetadata> forward = new HashMap<>();
-        for (Checkpoint checkpoint : checkpoints) {
-            OffsetAndMetadata offset = present.get(checkpoint.topicPartition());
-            List<Long> others = siblings.of(group, checkpoint.topicPartition());
-            long due = others.stream().reduce(checkpoint.downstreamOffset(), Math::min);
+        List<Checkpoint> due = new ArrayList<>();
+        for (Checkpoint own : checkpoints) {
+            OffsetAndMetadata offset = present.get(own.topicPartition());
+            List<Long> others = siblings.of(group, own.topicPartition());
+            long lowest = others.stream().reduce(own.downstreamOffset(), Math::min);
             if (offset == null
-                    || offset.offset() < due
-                    || isVoid(checkpoint, offset.offset())
-                    || (offset.offset() > due && isOfOneSource(checkpoint, others, offset.offset()))) {
-                forward.put(checkpoint.topicPartition(), new OffsetAndMetadata(due, checkpoint.metadata()));
+                    || offset.offset() < lowest
+                    || (offset.offset() > lowest && mayLower(own, others, offset.offset()))) {
+                due.add(new Checkpoint(group, own.topicPartition(), own.upstreamOffset(), lowest, own.metadata()));
             }
         }
         try {
-            if (!forward.isEmpty() && shares.contains(group)) {
-                Map<TopicPartition, Long> starts = new HashMap<>();
-                forward.forEach((partition, offset) -> starts.put(partition, offset.offset()));
+            if (!due.isEmpty() && shares.contains(group)) {
+                var starts = due.stream().collect(toMap(Checkpoint::topicPartition, Checkpoint::downstreamOffset));
                 result(target.admin().alterShareGroupOffsets(group, starts).all());
-            } else if (!forward.isEmpty()) {
-                result(target.admin().alterConsumerGroupOffsets(group, forward).all());
+            } else if (!due.isEmpty()) {
+                var offsets = due.stream().collect(toMap(Checkpoint::topicPartition, Checkpoint::offsetAndMetadata));
+                result(target.admin().alterConsumerGroupOffsets(group, offsets).all());
             }
-            forward.forEach((partition, offset) -> given.put(new Key(group, partition), offset.offset()));
+            due.forEach(next -> given.put(new Key(group, next.topicPartition()), next));
         } catch (UnknownMemberIdException | GroupNotEmptyException e) {
-            requireReadHere(group, forward.keySet());
+            requireReadHere(group, due.stream().map(Checkpoint::topicPartition).collect(Collectors.toSet()));
         }
     }
 
@@ -269,19 +269,18 @@ final class CheckpointJob extends FlowJob {
         }
     }
 
-    /** Whether a flow has committed this offset before it knew of the others that write the same copy. */
-    private boolean isOfOneSource(Checkpoint own, List<Long> others, long present) {
+    /**
+     * Whether the group's higher offset is a flow's, and is wrong now. Another source writes the same copy, the group has gone back at
+     * the source, or the target has lost the records that the offset was for.
+     */
+    private boolean mayLower(Checkpoint next, List<Long> others, long present) {
+        Checkpoint last = given.get(new Key(next.consumerGroupId(), next.topicPartition()));
+        if (last == null || last.downstreamOffset() != present) {
+            return others.contains(present) || present == next.downstreamOffset();
+        }
         return !others.isEmpty()
-                && (others.contains(present)
-                        || present == own.downstreamOffset()
-                        || present == given.getOrDefault(new Key(own.consumerGroupId(), own.topicPartition()), -1L));
-    }
-
-    /** Whether the group has a higher offset from this flow, and the target has since lost the records that it was for. */
-    private boolean isVoid(Checkpoint next, long present) {
-        return present > next.downstreamOffset()
-                && given.getOrDefault(new Key(next.consumerGroupId(), next.topicPartition()), -1L) == present
-                && histories.entrySet().stream()
+                || next.upstreamOffset() < last.upstreamOffset()
+                || histories.entrySet().stream()
                         .anyMatch(history -> history.getValue().wasCutBelow(present)
                                 && flow.rules().remote(history.getKey()).equals(next.topicPartition()));
     }

@@ -2,6 +2,7 @@ package io.ottla.mirror.link.groups;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.admin.group.GroupPositions;
 import io.ottla.clients.ClusterClients;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.LinkAdmin;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Copies the committed offsets of groups, and the start offsets of share groups, to the mirrors of one link. */
 public final class GroupSync {
@@ -44,6 +47,7 @@ public final class GroupSync {
     public static final String HELD_EFFECT =
             "group offsets are held back, so groups may repeat records, or have no offset here and start by auto.offset.reset";
 
+    private static final Logger LOG = LoggerFactory.getLogger(GroupSync.class);
     private static final Duration CATCH_UP_POLL = Duration.ofMillis(100);
     private static final int CATCH_UP_POLLS = 4;
     private static final long USUAL_WAIT_MS = 10_000;
@@ -286,7 +290,11 @@ public final class GroupSync {
         offsets.keySet().removeAll(kinds.shares());
         Map<String, KafkaFuture<Void>> sent = new HashMap<>();
         offsets.forEach((group, same) -> sent.put(group, kinds.commit(committer.admin(), group, same)));
-        var unused = Answers.of(sent);
+        Answers.of(sent).failures().forEach((group, failure) -> {
+            if (!GroupPositions.hasMembers(failure)) {
+                LOG.warn("A link cannot renew the offsets of group {}: {}", group, Answers.reason(failure));
+            }
+        });
     }
 
     /** The first few, for a message. */
