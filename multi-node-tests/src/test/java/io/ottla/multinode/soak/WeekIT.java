@@ -55,6 +55,7 @@ class WeekIT {
             entry("offsets.retention.minutes", "1"),
             entry("offsets.retention.check.interval.ms", "5000"),
             entry("producer.id.expiration.ms", "30000"),
+            entry("producer.id.expiration.check.interval.ms", "5000"),
             entry("transactional.id.expiration.ms", "30000"),
             entry("transaction.remove.expired.transaction.cleanup.interval.ms", "5000"),
             entry("ottla.rest.consumer.instance.timeout.ms", "10000"));
