@@ -2,80 +2,130 @@ package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.schemas.JsonText;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Flattens a writer schema into alternatives without top-level choices: {@code anyOf} and {@code oneOf} are split, and
- * {@code allOf} is merged. If two parts have the same keyword, one is dropped. That widens the alternative, so the
- * comparison can only become stricter.
+ * {@code allOf} is merged. A merged schema may be wider than its parts together, so it keeps those for a second look.
+ *
+ * <p>It serves one comparison, and gives the same objects for the same schema, so that a recursion is recognised.
  */
 final class Alternatives {
-    /** Keywords of a choice, and those that are about a reference. */
-    private static final Set<String> TAKEN_APART = Set.of("allOf", "anyOf", "oneOf");
+    static final List<String> CHOICES = List.of("anyOf", "oneOf");
+    static final Set<String> TAKEN_APART = Set.of("allOf", "anyOf", "oneOf");
 
-    private static final int LIMIT = 64;
+    /** Keywords that mean something only together. */
+    private static final List<Set<String>> GROUPS = List.of(
+            Set.of("if", "then", "else"),
+            Set.of("minimum", "exclusiveMinimum"),
+            Set.of("maximum", "exclusiveMaximum"),
+            Set.of("items", "prefixItems", "additionalItems"),
+            Set.of("contains", "minContains", "maxContains"));
 
-    private Alternatives() {}
+    /** Two choices that would multiply to more stay apart. */
+    private static final int LARGEST_PRODUCT = 64;
 
-    static List<SchemaView> of(SchemaView writer) {
-        if (!writer.node().isObject() || TAKEN_APART.stream().noneMatch(writer::has)) {
-            return List.of(writer);
+    private final VisitedPairs progress;
+    private final IdentityHashMap<JsonNode, List<SchemaView>> known = new IdentityHashMap<>();
+    private int depth;
+
+    Alternatives(VisitedPairs progress) {
+        this.progress = progress;
+    }
+
+    List<SchemaView> of(SchemaView referring) {
+        SchemaView writer = progress.followed(referring);
+        if (TAKEN_APART.stream().noneMatch(writer::has)) {
+            return writer.acceptsNothing() ? List.of() : List.of(writer);
         }
-        List<SchemaView> result = new ArrayList<>();
-        SchemaView base = writer.with(writer.without(TAKEN_APART));
-        result.add(base);
+        List<SchemaView> result = known.get(writer.node());
+        if (result == null) {
+            // A schema that is its own part says nothing there.
+            known.put(writer.node(), List.of(writer.with(BooleanNode.TRUE)));
+            result = progress.spend(1, ++depth) ? takenApart(writer) : List.of();
+            depth--;
+            known.put(writer.node(), result);
+        }
+        return result;
+    }
+
+    private List<SchemaView> takenApart(SchemaView writer) {
+        List<SchemaView> result = List.of(writer.with(writer.without(TAKEN_APART)));
         for (SchemaView part : writer.children("allOf")) {
-            result = combined(result, of(part.followed()));
+            result = combined(result, of(part), part);
         }
-        for (String choice : new String[] {"anyOf", "oneOf"}) {
+        for (String choice : CHOICES) {
             if (writer.has(choice)) {
                 List<SchemaView> branches = new ArrayList<>();
-                writer.children(choice).forEach(branch -> branches.addAll(of(branch.followed())));
-                result = combined(result, branches);
+                for (SchemaView branch : writer.children(choice)) {
+                    List<SchemaView> more = of(branch);
+                    branches.addAll(progress.spend(more.size(), depth) ? more : List.of());
+                }
+                result = combined(result, branches, writer.only(choice));
             }
         }
         return result;
     }
 
-    private static List<SchemaView> combined(List<SchemaView> left, List<SchemaView> right) {
-        if (left.size() * right.size() > LIMIT) {
-            return left;
-        }
+    /** {@code right} are the alternatives of {@code whole}. */
+    private List<SchemaView> combined(List<SchemaView> left, List<SchemaView> right, SchemaView whole) {
+        boolean tooMany = left.size() > 1 && right.size() > 1 && (long) left.size() * right.size() > LARGEST_PRODUCT;
         List<SchemaView> result = new ArrayList<>();
         for (SchemaView one : left) {
-            for (SchemaView other : right) {
-                if (!other.acceptsNothing()) {
-                    result.add(combined(one, other));
-                }
+            if (tooMany) {
+                result.add(one.madeOf(Stream.concat(partsOf(one), Stream.of(whole))));
+            } else {
+                right.forEach(other -> result.add(combined(one, other)));
             }
         }
-        return result;
+        return progress.spend(result.size(), depth) ? result : List.of();
     }
 
-    /** Parts of different documents are not mixed: references in them would change their meaning. */
     private static SchemaView combined(SchemaView left, SchemaView right) {
-        if (!right.node().isObject()) {
+        if (demandsNothing(right)) {
             return left;
         }
-        if (left.node().isEmpty()) {
+        if (demandsNothing(left)) {
             return right;
         }
-        if (!left.resource().base().equals(right.resource().base())) {
-            return left.node().size() >= right.node().size() ? left : right;
-        }
         ObjectNode both = left.without(Set.of());
-        right.node().properties().forEach(member -> add(both, member.getKey(), member.getValue()));
-        return left.with(both);
+        right.node().properties().stream()
+                .filter(member -> !splitsAGroup(left, member.getKey()))
+                .forEach(member -> add(both, member.getKey(), member.getValue()));
+        if (hasOneItemSchema(left) && hasOneItemSchema(right)) {
+            addSchema(both, "items", right.get("items"));
+        }
+        return left.with(both).madeOf(Stream.concat(partsOf(left), partsOf(right)));
+    }
+
+    private static boolean demandsNothing(SchemaView schema) {
+        return schema.parts().isEmpty() && !schema.hasAssertions();
+    }
+
+    private static Stream<SchemaView> partsOf(SchemaView schema) {
+        return schema.parts().isEmpty() ? Stream.of(schema) : schema.parts().stream();
+    }
+
+    private static boolean splitsAGroup(SchemaView left, String keyword) {
+        return GROUPS.stream()
+                .anyMatch(group -> group.contains(keyword) && group.stream().anyMatch(left::has));
+    }
+
+    private static boolean hasOneItemSchema(SchemaView schema) {
+        return schema.get("items").isObject() && !schema.has("prefixItems");
     }
 
     private static void add(ObjectNode both, String keyword, JsonNode value) {
         JsonNode present = both.get(keyword);
-        if (present == null) {
-            both.set(keyword, value);
+        if (present == null || keyword.equals("additionalProperties")) {
+            addSchema(both, keyword, value);
         } else if (keyword.equals("required") && present.isArray()) {
             ArrayNode names = JsonText.array();
             present.forEach(names::add);
@@ -84,19 +134,19 @@ final class Alternatives {
         } else if ((keyword.equals("properties") || keyword.equals("patternProperties")) && present.isObject()) {
             ObjectNode properties = JsonText.object();
             present.properties().forEach(property -> properties.set(property.getKey(), property.getValue()));
-            value.properties().forEach(property -> addProperty(properties, property.getKey(), property.getValue()));
+            value.properties().forEach(property -> addSchema(properties, property.getKey(), property.getValue()));
             both.set(keyword, properties);
         }
     }
 
-    private static void addProperty(ObjectNode properties, String name, JsonNode schema) {
-        JsonNode present = properties.get(name);
-        if (present == null) {
-            properties.set(name, schema);
-        } else if (!present.equals(schema)) {
+    private static void addSchema(ObjectNode holder, String name, JsonNode schema) {
+        JsonNode present = holder.get(name);
+        if (present == null || schema.equals(BooleanNode.FALSE)) {
+            holder.set(name, schema);
+        } else if (!present.equals(schema) && !present.equals(BooleanNode.FALSE)) {
             ObjectNode both = JsonText.object();
             both.putArray("allOf").add(present).add(schema);
-            properties.set(name, both);
+            holder.set(name, both);
         }
     }
 }

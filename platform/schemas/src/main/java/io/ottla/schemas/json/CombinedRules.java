@@ -4,30 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code allOf}, {@code anyOf}, {@code oneOf}, {@code not} and {@code if} of the reading schema. */
+/** {@code anyOf}, {@code oneOf}, {@code not} and {@code if} of the reading schema. */
 final class CombinedRules {
     private CombinedRules() {}
 
-    static void compare(Comparison comparison, SchemaView reader, SchemaView writer, String path) {
-        List<SchemaView> parts = reader.children("allOf");
-        for (int index = 0; index < parts.size(); index++) {
-            comparison.compare(parts.get(index), writer, path + "/allOf/" + index);
-        }
-        requireBranch(comparison, reader, writer, "anyOf", path);
-        requireBranch(comparison, reader, writer, "oneOf", path);
+    static void compareConditions(Comparison comparison, SchemaView reader, SchemaView writer, String path) {
         compareNot(comparison, reader, writer, path);
         compareCondition(comparison, reader, writer, path);
     }
 
     /** Values of several types may go to several branches. */
-    private static void requireBranch(
+    static void requireBranch(
             Comparison comparison, SchemaView reader, SchemaView writer, String keyword, String path) {
-        if (!reader.has(keyword)) {
-            return;
-        }
-        List<SchemaView> branches = reader.children(keyword);
         for (SchemaView written : byType(writer)) {
-            if (branches.stream().noneMatch(branch -> comparison.accepts(branch, written))) {
+            if (!comparison.aBranchAccepts(reader, keyword, written)) {
                 comparison.report(
                         "COMBINED_TYPE_SUBSCHEMAS_CHANGED",
                         path + "/" + keyword,
@@ -46,7 +36,7 @@ final class CombinedRules {
         writer.get("type").forEach(type -> {
             ObjectNode one = writer.without(List.of("type"));
             one.set("type", type);
-            result.add(writer.with(one));
+            result.add(writer.with(one).madeOf(writer.parts().stream()));
         });
         return result;
     }

@@ -3,6 +3,7 @@ package io.ottla.schemas.json;
 import io.ottla.schemas.Incompatibility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Whether every document that one schema (the writer) accepts is accepted by another one (the reader). Keyword by keyword, so it
@@ -13,18 +14,21 @@ import java.util.List;
  */
 final class Comparison {
     private final VisitedPairs progress;
+    private final Alternatives alternatives;
     private final boolean lenient;
     private final List<Incompatibility> problems = new ArrayList<>();
 
-    private Comparison(VisitedPairs progress, boolean lenient) {
+    private Comparison(VisitedPairs progress, Alternatives alternatives, boolean lenient) {
+        this.alternatives = alternatives;
         this.lenient = lenient;
         this.progress = progress;
     }
 
     static List<Incompatibility> whyItCannotRead(SchemaView reader, SchemaView writer, boolean lenient) {
-        Comparison comparison = new Comparison(new VisitedPairs(), lenient);
+        VisitedPairs progress = new VisitedPairs();
+        Comparison comparison = new Comparison(progress, new Alternatives(progress), lenient);
         comparison.compare(reader, writer, "#");
-        if (comparison.progress.isExhausted()) {
+        if (progress.isExhausted()) {
             comparison.report("SCHEMA_TOO_COMPLEX", "#", "nests more choices than can be compared");
         }
         return List.copyOf(comparison.problems);
@@ -32,14 +36,23 @@ final class Comparison {
 
     /** Whether the reader accepts what the writer does; what is wrong otherwise is not told. */
     boolean accepts(SchemaView reader, SchemaView writer) {
-        Comparison trial = new Comparison(progress, lenient);
+        return accepts(reader, writer, lenient);
+    }
+
+    /** Whether one branch of the reader's choice accepts what the writer does. */
+    boolean aBranchAccepts(SchemaView reader, String choice, SchemaView writer) {
+        return progress.anyBranch(reader.get(choice), branch -> accepts(reader.with(branch), writer));
+    }
+
+    private boolean accepts(SchemaView reader, SchemaView writer, boolean leniently) {
+        Comparison trial = new Comparison(progress, alternatives, leniently);
         trial.compare(reader, writer, "#");
         return trial.problems.isEmpty();
     }
 
     void compare(SchemaView referringReader, SchemaView referringWriter, String path) {
-        SchemaView reader = referringReader.followed();
-        SchemaView writer = referringWriter.followed();
+        SchemaView reader = progress.followed(referringReader);
+        SchemaView writer = progress.followed(referringWriter);
         if (!reader.acceptsEverything() && !writer.acceptsNothing() && progress.enter(reader, writer)) {
             compareFollowed(reader, writer, path);
             progress.leave(reader, writer);
@@ -47,18 +60,45 @@ final class Comparison {
     }
 
     private void compareFollowed(SchemaView reader, SchemaView writer, String path) {
-        if (reader.acceptsNothing()) {
-            report("NOTHING_ACCEPTED", path, "accepts nothing in the reading schema");
-            return;
-        }
-        for (SchemaView alternative : progress.alternatives(writer)) {
+        for (SchemaView alternative : alternatives.of(writer)) {
+            if (reader.acceptsNothing()) {
+                report("NOTHING_ACCEPTED", path, "accepts nothing in the reading schema");
+                return;
+            }
             compareAlternative(reader, alternative, path);
         }
     }
 
     /** The writer has neither references nor choices at its top now. */
     private void compareAlternative(SchemaView reader, SchemaView writer, String path) {
-        CombinedRules.compare(this, reader, writer, path);
+        List<SchemaView> parts = reader.children("allOf");
+        for (int index = 0; index < parts.size(); index++) {
+            compare(parts.get(index), writer, path + "/allOf/" + index);
+        }
+        for (String choice : Alternatives.CHOICES) {
+            if (reader.has(choice)) {
+                int before = problems.size();
+                CombinedRules.requireBranch(this, reader, writer, choice, path);
+                withdrawIfAPartFits(before, () -> reader.only(choice), writer);
+            }
+        }
+        int before = problems.size();
+        compareOwnKeywords(reader, writer, path);
+        withdrawIfAPartFits(before, () -> reader.with(reader.without(Alternatives.TAKEN_APART)), writer);
+    }
+
+    /**
+     * Withdraws the problems from this index on, if one of the writer's parts meets the demand by itself. That look is strict,
+     * because another part may declare what this one does not.
+     */
+    private void withdrawIfAPartFits(int from, Supplier<SchemaView> demand, SchemaView writer) {
+        if (problems.size() > from && writer.parts().stream().anyMatch(part -> accepts(demand.get(), part, false))) {
+            problems.subList(from, problems.size()).clear();
+        }
+    }
+
+    private void compareOwnKeywords(SchemaView reader, SchemaView writer, String path) {
+        CombinedRules.compareConditions(this, reader, writer, path);
         Types written = Types.of(writer);
         if (!Types.of(reader).includes(written)) {
             if (isConnectBytes(reader) && isConnectBytes(writer)) {

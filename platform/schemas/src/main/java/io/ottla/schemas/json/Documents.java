@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,9 @@ final class Documents {
     private static final String META_SCHEMAS = "json-schema.org/";
 
     private final Map<String, Resource> byUri = new HashMap<>();
+
+    /** Where each object stands. It keeps that meaning when a comparison merges it with parts of other documents. */
+    private final IdentityHashMap<JsonNode, Resource> homes = new IdentityHashMap<>();
 
     /**
      * What a {@code $ref} is relative to.
@@ -34,8 +38,16 @@ final class Documents {
                 document, ownId(document).map(id -> resolved(name, id)).orElse(name));
         byUri.putIfAbsent(name, resource);
         byUri.putIfAbsent(resource.base(), resource);
+        addHomes(document, resource);
         addIdentified(document, resource);
         return resource;
+    }
+
+    private void addHomes(JsonNode node, Resource home) {
+        if (node.isObject()) {
+            homes.put(node, home);
+        }
+        node.forEach(inner -> addHomes(inner, enter(inner, home)));
     }
 
     private void addIdentified(JsonNode schema, Resource within) {
@@ -48,9 +60,12 @@ final class Documents {
 
     /** What references inside of a schema are relative to. */
     Resource enter(JsonNode schema, Resource within) {
-        return ownId(schema)
-                .map(id -> new Resource(schema, resolved(within.base(), id)))
-                .orElse(within);
+        Resource home = homes.get(schema);
+        return home != null
+                ? home
+                : ownId(schema)
+                        .map(id -> new Resource(schema, resolved(within.base(), id)))
+                        .orElse(within);
     }
 
     /**

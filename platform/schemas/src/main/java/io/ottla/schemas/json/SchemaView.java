@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A schema with the base for resolving its references.
@@ -17,12 +18,26 @@ import java.util.Optional;
  * @param node an object or a boolean
  * @param resource where it stands
  * @param documents what can be reached from it
+ * @param parts the schemas that were merged into it, all of which hold; empty if it is as its author wrote it
  */
-record SchemaView(JsonNode node, Documents.Resource resource, Documents documents) {
+record SchemaView(JsonNode node, Documents.Resource resource, Documents documents, List<SchemaView> parts) {
     /** The keywords that stand for a schema elsewhere. */
     static final List<String> REFERENCES = List.of("$ref", "$dynamicRef", "$recursiveRef");
 
     private static final int LONGEST_CHAIN = 100;
+
+    SchemaView(JsonNode node, Documents.Resource resource, Documents documents) {
+        this(node, resource, documents, List.of());
+    }
+
+    SchemaView madeOf(Stream<SchemaView> merged) {
+        return new SchemaView(node, resource, documents, merged.toList());
+    }
+
+    /** A schema with this keyword alone. */
+    SchemaView only(String keyword) {
+        return with(JsonText.object().set(keyword, get(keyword)));
+    }
 
     /** The same place with another schema, such as a part of this one. */
     SchemaView with(JsonNode other) {
@@ -66,7 +81,7 @@ record SchemaView(JsonNode node, Documents.Resource resource, Documents document
                 return view;
             }
             String reference = view.get(keyword.get()).textValue();
-            if (view.hasSiblings()) {
+            if (view.hasAssertions()) {
                 return view.conjunction(keyword.get(), reference);
             }
             view = documents.resolve(reference, view.resource);
@@ -78,7 +93,7 @@ record SchemaView(JsonNode node, Documents.Resource resource, Documents document
         return REFERENCES.stream().filter(keyword -> get(keyword).isTextual()).findFirst();
     }
 
-    private boolean hasSiblings() {
+    boolean hasAssertions() {
         for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
             if (Assertions.KEYWORDS.contains(names.next())) {
                 return true;

@@ -3,9 +3,9 @@ package io.ottla.schemas.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The schema pairs that one comparison is currently visiting. Recursive schemas return to the same nodes, so nodes are
@@ -16,7 +16,8 @@ final class VisitedPairs {
     private static final int DEPTH_LIMIT = 400;
 
     private final Set<Pair> underWay = new HashSet<>();
-    private final IdentityHashMap<JsonNode, List<SchemaView>> alternatives = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, SchemaView> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonNode, Integer> lastBranches = new IdentityHashMap<>();
     private int steps;
     private boolean tooDeep;
 
@@ -35,22 +36,38 @@ final class VisitedPairs {
 
     /** Begins to compare the two; false if that is under way, or would cost too much. */
     boolean enter(SchemaView reader, SchemaView writer) {
-        tooDeep |= underWay.size() >= DEPTH_LIMIT;
-        return !isExhausted() && ++steps <= STEPS_LIMIT && underWay.add(new Pair(reader.node(), writer.node()));
+        return spend(1, underWay.size()) && underWay.add(new Pair(reader.node(), writer.node()));
+    }
+
+    /** Counts work at this depth; false if there has been too much. */
+    boolean spend(int cost, int depth) {
+        tooDeep |= depth >= DEPTH_LIMIT;
+        steps = (int) Math.min(STEPS_LIMIT + 1, (long) steps + cost);
+        return !isExhausted();
     }
 
     void leave(SchemaView reader, SchemaView writer) {
         underWay.remove(new Pair(reader.node(), writer.node()));
     }
 
-    /** Always the same objects for the same writer. */
-    List<SchemaView> alternatives(SchemaView writer) {
-        List<SchemaView> known = alternatives.get(writer.node());
-        if (known == null) {
-            known = Alternatives.of(writer);
-            alternatives.put(writer.node(), known);
+    /** Follows references, and gives the same object for the same schema. */
+    SchemaView followed(SchemaView schema) {
+        return SchemaView.REFERENCES.stream().anyMatch(schema::has)
+                ? targets.computeIfAbsent(schema.node(), node -> schema.followed())
+                : schema;
+    }
+
+    /** Whether a branch of a choice passes. Two versions mostly keep their order, so the search begins where the last one ended. */
+    boolean anyBranch(JsonNode branches, Predicate<JsonNode> passes) {
+        int first = lastBranches.getOrDefault(branches, 0);
+        for (int tried = 0; tried < branches.size(); tried++) {
+            int index = (first + tried) % branches.size();
+            if (passes.test(branches.path(index))) {
+                lastBranches.put(branches, index);
+                return true;
+            }
         }
-        return known;
+        return false;
     }
 
     /** Whether the comparison was cut short. */

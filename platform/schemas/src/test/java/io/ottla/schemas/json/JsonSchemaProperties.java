@@ -10,10 +10,14 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.JsonText;
+import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +45,79 @@ class JsonSchemaProperties {
         assertThat(readable).as("seed %d: pairs that say something", seed).isGreaterThan(PAIRS / 10);
     }
 
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void aSchemaReadsItselfWhereverItsPartsStand(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        for (int count = 0; count < PAIRS; count++) {
+            JsonNode schema = JsonText.parse(schema(random, 3).toString().replaceFirst("anyOf", "oneOf"));
+            ParsedSchema one = spread(random, schema);
+            ParsedSchema other = spread(random, schema);
+            assertThat(one.whyItCannotRead(other)).as("%s", schema).isEmpty();
+            assertThat(one.whyItCannotReadLeniently(other)).as("%s", schema).isEmpty();
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void aReferenceChangesNoVerdict(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        for (int pair = 0; pair < PAIRS; pair++) {
+            JsonNode writer = schema(random, 2);
+            JsonNode reader = changed(random, writer);
+            ParsedSchema spread = spread(random, writer);
+            assertThat(parse(reader).whyItCannotRead(spread).isEmpty())
+                    .as("written with %s, read with %s", writer, reader)
+                    .isEqualTo(parse(reader).whyItCannotRead(parse(writer)).isEmpty());
+            assertThat(parse(reader).whyItCannotReadLeniently(spread).isEmpty())
+                    .as("written with %s, read leniently with %s", writer, reader)
+                    .isEqualTo(parse(reader)
+                            .whyItCannotReadLeniently(parse(writer))
+                            .isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'$defs':{'n':{'properties':{'next':{'$ref':'#/$defs/n','type':'object'}}}},'$ref':'#/$defs/n'}",
+                "{'anyOf':[{'type':'string'},{'$ref':'#'}]}",
+                "{'oneOf':[CONSTANTS]}",
+                "{'allOf':[{'properties':{'a':{}},'oneOf':[CONSTANTS]},{'anyOf':[{'minLength':1},{'maxLength':9}]}]}"
+            })
+    void soDoARecursionAndLongChoices(String text) {
+        String constants = IntStream.range(0, 600)
+                .mapToObj(number -> "{'const':'C" + number + "'}")
+                .collect(Collectors.joining(","));
+        JsonNode schema = JsonText.parse(text.replace("CONSTANTS", constants).replace('\'', '"'));
+
+        assertThat(parse(schema).whyItCannotRead(parse(schema))).isEmpty();
+    }
+
+    /** The schema with some of its parts in other documents, each of which uses the same local reference. */
+    private ParsedSchema spread(RandomGenerator random, JsonNode schema) {
+        List<NamedSchema> documents = new ArrayList<>();
+        ObjectNode root = schema.deepCopy();
+        moveParts(random, root, documents);
+        return json.parse(root.toString(), documents, true);
+    }
+
+    private static void moveParts(RandomGenerator random, JsonNode schema, List<NamedSchema> documents) {
+        Keywords.eachSubschema(schema, "", (part, path) -> {
+            moveParts(random, part, documents);
+            if (part instanceof ObjectNode moved && !path.equals("/if") && random.nextBoolean()) {
+                ObjectNode document = moved.deepCopy();
+                if (document.get("properties") instanceof ObjectNode properties && properties.has("a")) {
+                    document.withObject("/$defs").set("a", properties.get("a"));
+                    properties.putObject("a").put("$ref", "#/$defs/a");
+                }
+                String name = "part" + documents.size() + ".json";
+                documents.add(new NamedSchema(name, document.toString()));
+                moved.removeAll().put("$ref", name);
+            }
+        });
+    }
+
     private void check(long seed, RandomGenerator random, JsonNode writer, JsonNode reader) {
         Schema writing = validators.getSchema(writer.toString());
         Schema reading = validators.getSchema(reader.toString());
@@ -60,7 +137,7 @@ class JsonSchemaProperties {
 
     private static JsonNode schema(RandomGenerator random, int depth) {
         ObjectNode schema = JsonText.object();
-        int kind = random.nextInt(depth > 0 ? 7 : 4);
+        int kind = random.nextInt(depth > 0 ? 9 : 4);
         switch (kind) {
             case 0 -> number(random, schema);
             case 1 ->
@@ -75,7 +152,14 @@ class JsonSchemaProperties {
                 schema.put("type", "array").set("items", schema(random, depth - 1));
                 schema.put("minItems", random.nextInt(2));
             }
+            case 6 -> {
+                schema.set("if", schema(random, 0));
+                schema.set(random.nextBoolean() ? "then" : "else", schema(random, depth - 1));
+            }
             default -> {
+                if (random.nextInt(3) == 0) {
+                    object(random, schema, depth);
+                }
                 ArrayNode branches = schema.putArray(random.nextBoolean() ? "anyOf" : "allOf");
                 branches.add(schema(random, depth - 1)).add(schema(random, depth - 1));
             }
@@ -119,6 +203,11 @@ class JsonSchemaProperties {
             ObjectNode properties = (ObjectNode) result.get("properties");
             String name = properties.fieldNames().next();
             properties.set(name, changed(random, properties.get(name)));
+            return result;
+        }
+        if (result.get("allOf") instanceof ArrayNode parts && random.nextBoolean()) {
+            int index = random.nextInt(parts.size());
+            parts.set(index, changed(random, parts.get(index)));
             return result;
         }
         ObjectNode other = (ObjectNode) schema(random, 1);
