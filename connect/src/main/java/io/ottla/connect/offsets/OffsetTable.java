@@ -2,6 +2,7 @@ package io.ottla.connect.offsets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.ottla.clients.TopicState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * The content and the format of an offsets topic. Keys that differ only in field order name the same partition, so a
  * write covers every stored spelling. Thread-safe.
  */
-final class OffsetTable {
+final class OffsetTable implements TopicState.Builder {
     private static final Logger log = LoggerFactory.getLogger(OffsetTable.class);
     private final JsonConverter json = new JsonConverter();
     private final Map<List<?>, Map<String, byte[]>> spellings = new HashMap<>();
@@ -32,7 +33,13 @@ final class OffsetTable {
         json.configure(Map.of("schemas.enable", false), false);
     }
 
-    synchronized void apply(ConsumerRecord<byte[], byte[]> record) {
+    @Override
+    public synchronized void clear() {
+        spellings.clear();
+    }
+
+    @Override
+    public synchronized void apply(ConsumerRecord<byte[], byte[]> record) {
         try {
             if (!(parse(record.key()) instanceof List<?> key) || key.size() != 2) {
                 throw new DataException("the key is not [connector, partition]");

@@ -30,6 +30,9 @@ public final class OffsetTopic implements AutoCloseable {
     /** Longer than a transaction's default timeout, since an open transaction delays the read. */
     private static final Duration STALL_TIMEOUT = Duration.ofSeconds(90);
 
+    /** Far below the day for which a topic keeps the tombstones of offsets that were reset. */
+    private static final Duration LONG_PAUSE = Duration.ofHours(1);
+
     final String name;
     final OffsetTable table = new OffsetTable();
     private final Lazy<Admin> admin;
@@ -100,7 +103,8 @@ public final class OffsetTopic implements AutoCloseable {
     synchronized OffsetTable readToEnd() {
         Consumer<byte[], byte[]> reader = consumer.get();
         if (state == null) {
-            state = new TopicState(reader, awaitPartitions(reader), STALL_TIMEOUT, table::apply);
+            state = new TopicState(reader, awaitPartitions(reader), STALL_TIMEOUT, table)
+                    .startingOverAfter(pause -> pause.compareTo(LONG_PAUSE) > 0);
         }
         try {
             state.readToEnd(admin.get(), () -> closed);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -16,6 +17,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,10 @@ public final class TopicState implements AutoCloseable {
     private final List<TopicPartition> partitions;
     private final Duration timeout;
     private final Builder builder;
+    private Predicate<Duration> isTooLong = pause -> false;
+
+    /** When a read last reached the end; null while the state is being built. */
+    private @Nullable Long atEndNanos;
 
     /** Receives each partition's records in the order of their offsets. */
     public interface Builder {
@@ -70,6 +76,15 @@ public final class TopicState implements AutoCloseable {
         this.builder = builder;
         consumer.assign(partitions);
         consumer.seekToBeginning(partitions);
+    }
+
+    /**
+     * Makes it start over if it finds new records after such a pause, in which compaction may have removed tombstones among them.
+     * The builder must {@link Builder#clear clear} its state.
+     */
+    public TopicState startingOverAfter(Predicate<Duration> longPause) {
+        isTooLong = longPause;
+        return this;
     }
 
     /** All partitions of a topic; none if the consumer's broker does not know it. Blocks. */
@@ -113,7 +128,7 @@ public final class TopicState implements AutoCloseable {
         Map<TopicPartition, Long> ends = highWatermarks(admin);
         while (true) {
             try {
-                readTo(ends, isCancelled);
+                catchUp(ends, isCancelled);
                 return;
             } catch (StillLoading progress) {
                 log.debug("still loading: {}", progress.getMessage());
@@ -145,8 +160,18 @@ public final class TopicState implements AutoCloseable {
         if (partitions.stream().anyMatch(partition -> position(partition) > ends.getOrDefault(partition, 0L))) {
             startOver();
         }
-        readTo(ends);
+        catchUp(ends, () -> false);
         return ends;
+    }
+
+    private void catchUp(Map<TopicPartition, Long> ends, BooleanSupplier isCancelled) {
+        if (atEndNanos != null
+                && !unread(ends).isEmpty()
+                && isTooLong.test(Duration.ofNanos(System.nanoTime() - atEndNanos))) {
+            rewind();
+        }
+        readTo(ends, isCancelled);
+        atEndNanos = System.nanoTime();
     }
 
     /**
@@ -197,6 +222,11 @@ public final class TopicState implements AutoCloseable {
 
     void startOver() {
         log.warn("{}: the next offset no longer exists; rebuilding the state from the beginning", partitions);
+        rewind();
+    }
+
+    private void rewind() {
+        atEndNanos = null;
         builder.clear();
         consumer.seekToBeginning(partitions);
     }

@@ -36,6 +36,22 @@ class TopicStateTest implements TopicState.Builder {
         assertThat(applied).isEmpty();
     }
 
+    @Test
+    void afterALongPauseItHasOnlyWhatCompactionHasLeft() {
+        state.startingOverAfter(pause -> true);
+        topicHas(1);
+        state.readToStableEnd();
+        state.readToStableEnd();
+        assertThat(applied).containsExactly(0L);
+
+        // Offset 1 was the tombstone of offset 0.
+        consumer.updateEndOffsets(Map.of(PARTITION, 3L));
+        consumer.schedulePollTask(() -> consumer.addRecord(new ConsumerRecord<>("state", 0, 2, null, null)));
+        state.readToStableEnd();
+
+        assertThat(applied).containsExactly(2L);
+    }
+
     private void topicHas(long records) {
         consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
         consumer.updateEndOffsets(Map.of(PARTITION, records));

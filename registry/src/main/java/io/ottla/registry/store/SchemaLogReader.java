@@ -1,5 +1,6 @@
 package io.ottla.registry.store;
 
+import io.ottla.clients.KafkaResults;
 import io.ottla.clients.TopicState;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.Replay;
@@ -11,9 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +32,9 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
     private static final int REMEMBERED_OFFSETS = 1_000;
 
     private static final int FETCH_WAIT_MS = 5;
+
+    /** Too short for a tombstone to be written, compacted and removed. */
+    private static final Duration SHORT_PAUSE = Duration.ofSeconds(2);
 
     private final RegistrySettings settings;
     private final TopicState state;
@@ -45,7 +55,8 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
     SchemaLogReader(RegistrySettings settings, Consumer<byte[], byte[]> consumer) {
         this.settings = settings;
         this.partition = new TopicPartition(settings.topic(), 0);
-        this.state = new TopicState(consumer, List.of(partition), settings.timeout(), this);
+        this.state = new TopicState(consumer, List.of(partition), settings.timeout(), this)
+                .startingOverAfter(this::mayHideDeletions);
     }
 
     /** The state as far as it was read. */
@@ -69,10 +80,31 @@ final class SchemaLogReader implements TopicState.Builder, AutoCloseable {
      * @throws org.apache.kafka.common.KafkaException if one stays open
      */
     void readPastOpenTransactions() {
+        state.readToEnd(admin());
+    }
+
+    private boolean mayHideDeletions(Duration pause) {
+        if (pause.compareTo(SHORT_PAUSE) < 0) {
+            return false;
+        }
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, partition.topic());
+        var options = new DescribeConfigsOptions().timeoutMs((int) SHORT_PAUSE.toMillis());
+        try {
+            Config config = KafkaResults.result(
+                            admin().describeConfigs(List.of(topic), options).all())
+                    .get(topic);
+            ConfigEntry kept = config == null ? null : config.get(TopicConfig.DELETE_RETENTION_MS_CONFIG);
+            return kept == null || pause.toMillis() >= Long.parseLong(kept.value()) / 2;
+        } catch (ApiException unknown) {
+            return true;
+        }
+    }
+
+    private Admin admin() {
         if (admin == null) {
             admin = settings.clients().admin(SchemaLog.CLIENT_ID, settings.timeout());
         }
-        state.readToEnd(admin);
+        return admin;
     }
 
     /** Where the log ended when it was last read to its end. */
