@@ -135,6 +135,13 @@ public record RecordDraft(
         return part.schemaId() == null ? schemas.latest(subject) : schemas.byId(subject, part.schemaId());
     }
 
+    private static byte[] encoded(Part part, JsonNode data, String subject, SchemaCatalog schemas) {
+        KnownSchema chosen = new KnownSchema(schema(part, subject, schemas));
+        return part.version() == null || part.schemaId() == null
+                ? chosen.write(data, part.message())
+                : chosen.rewrite(data, part.message(), new KnownSchema(schemas.byId(subject, part.schemaId())));
+    }
+
     private static JsonNode json(String text) {
         DecodeLimit.OF_NODE.requireTreeFits(text.getBytes(UTF_8));
         return JsonData.require(text);
@@ -145,7 +152,7 @@ public record RecordDraft(
         String format = Objects.requireNonNullElse(part.format(), "text");
         String subject = Objects.requireNonNullElse(part.subject(), usualSubject);
         return switch (format) {
-            case "schema" -> new KnownSchema(schema(part, subject, schemas)).write(json(text), part.message());
+            case "schema" -> encoded(part, json(text), subject, schemas);
             case "json" -> JsonData.text(json(text)).getBytes(UTF_8);
             case "base64" -> Bytes.of(JsonData.NODES.objectNode().put("base64", text.replaceAll("\\s", "")), "");
             default ->

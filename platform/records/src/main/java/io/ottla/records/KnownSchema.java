@@ -41,9 +41,16 @@ public final class KnownSchema {
      * @throws UnfitData with the path of a field that does not fit
      */
     public byte[] write(JsonNode data, @Nullable String message) {
+        return rewrite(data, message, this);
+    }
+
+    /** The same for data that was shown with {@code former}. It stays in the branches of its unions. */
+    public byte[] rewrite(JsonNode data, @Nullable String message, KnownSchema former) {
         requireNoRule(DataRules.WRITE);
         try {
-            return Framing.withId(entry.id(), codec.write(new PlainCodec.Data(data, message)));
+            var plain = new PlainCodec.Data(data, message);
+            boolean same = former.entry.id() == entry.id();
+            return Framing.withId(entry.id(), same ? codec.write(plain) : codec.rewrite(plain, former.codec));
         } catch (InvalidSchema invalid) {
             throw new UnfitData("schema " + entry.id() + " cannot check data: " + invalid.getMessage());
         }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the branch of a union that a plain JSON value belongs to. */
 final class AvroUnions {
@@ -24,6 +26,8 @@ final class AvroUnions {
             Schema.Type.FIXED,
             Schema.Type.BYTES);
 
+    private static final Set<Schema.Type> NAMED = Set.of(Schema.Type.RECORD, Schema.Type.ENUM, Schema.Type.FIXED);
+
     private AvroUnions() {}
 
     /** The branch that the value names as Avro's JSON encoding does, such as <code>{"string": "x"}</code>. */
@@ -33,6 +37,17 @@ final class AvroUnions {
         }
         return Optional.ofNullable(union.getIndexNamed(value.fieldNames().next()))
                 .map(union.getTypes()::get);
+    }
+
+    /** The record, enum or fixed branch that has this full name, or has it as an alias. */
+    static Optional<Schema> called(Schema union, @Nullable String name) {
+        return name == null
+                ? Optional.empty()
+                : union.getTypes().stream()
+                        .filter(branch -> NAMED.contains(branch.getType()))
+                        .filter(branch -> branch.getFullName().equals(name)
+                                || branch.getAliases().contains(name))
+                        .findFirst();
     }
 
     /** The branches that may take the value, the likeliest first. */

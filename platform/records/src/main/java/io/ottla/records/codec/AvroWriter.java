@@ -5,10 +5,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
@@ -28,12 +30,32 @@ final class AvroWriter {
     /** What the schema adds to the data: defaults, and the padding of fixed values. */
     private final DecodedSize added = DecodeLimit.OF_NODE.sizeFor(0);
 
+    /** By path, the name of the type that the value had in the schema that it came from. */
+    private final Map<String, String> formerTypes;
+
+    /** Gets the path and the type's name of each value. */
+    private final BiConsumer<String, String> written;
+
     private int failedAttempts;
 
-    private AvroWriter() {}
+    private AvroWriter(Map<String, String> formerTypes, BiConsumer<String, String> written) {
+        this.formerTypes = formerTypes;
+        this.written = written;
+    }
 
     static byte[] write(Schema schema, JsonNode value) {
-        return new AvroWriter().bytes(schema, value, "");
+        return new AvroWriter(Map.of(), (path, type) -> {}).bytes(schema, value, "");
+    }
+
+    /** Writes a value that was shown with another schema. A union takes it in the branch that it had there, if it has that. */
+    static byte[] rewrite(Schema schema, JsonNode value, Schema former) {
+        Map<String, String> types = new HashMap<>();
+        try {
+            new AvroWriter(Map.of(), types::put).bytes(former, value, "");
+        } catch (UnfitData edited) {
+            // The types up to the edit still count.
+        }
+        return new AvroWriter(types, (path, type) -> {}).bytes(schema, value, "");
     }
 
     private byte[] bytes(Schema type, JsonNode value, String path) {
@@ -47,6 +69,7 @@ final class AvroWriter {
     }
 
     private void value(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
+        written.accept(path, type.getFullName());
         switch (type.getType()) {
             case RECORD -> fields(type, DebeziumTypes.fields(type, value, path), path, out);
             case UNION -> union(type, value, path, out);
@@ -121,7 +144,10 @@ final class AvroWriter {
         AvroUnions.named(type, value)
                 .ifPresent(branch ->
                         attempts.add(Map.entry(branch, value.elements().next())));
-        AvroUnions.candidates(type, value).forEach(branch -> attempts.add(Map.entry(branch, value)));
+        AvroUnions.called(type, formerTypes.get(path))
+                .map(List::of)
+                .orElseGet(() -> AvroUnions.candidates(type, value))
+                .forEach(branch -> attempts.add(Map.entry(branch, value)));
         List<Schema> present = type.getTypes().stream()
                 .filter(branch -> branch.getType() != Schema.Type.NULL)
                 .toList();
@@ -132,9 +158,9 @@ final class AvroWriter {
         UnfitData first = null;
         for (Map.Entry<Schema, JsonNode> attempt : attempts) {
             try {
-                byte[] written = bytes(attempt.getKey(), attempt.getValue(), path);
+                byte[] bytes = bytes(attempt.getKey(), attempt.getValue(), path);
                 out.writeIndex(type.getIndexNamed(attempt.getKey().getFullName()));
-                out.writeFixed(written);
+                out.writeFixed(bytes);
                 return;
             } catch (TooLargeData tooLarge) {
                 throw tooLarge;

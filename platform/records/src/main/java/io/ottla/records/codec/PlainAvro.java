@@ -33,6 +33,13 @@ record PlainAvro(Schema schema) implements PlainCodec {
     }
 
     @Override
+    public byte[] rewrite(Data data, PlainCodec former) {
+        return former instanceof PlainAvro avro && schema.getType() != Schema.Type.BYTES
+                ? AvroWriter.rewrite(schema, data.json(), avro.schema())
+                : write(data);
+    }
+
+    @Override
     public JsonNode sample() {
         return sample(schema, new HashSet<>(), new SampleSize());
     }

@@ -40,6 +40,11 @@ public interface PlainCodec {
      */
     byte[] write(Data data);
 
+    /** The same for data that {@code former} has read. What its JSON leaves open keeps the meaning that it had there. */
+    default byte[] rewrite(Data data, PlainCodec former) {
+        return write(data);
+    }
+
     /** Data that shows the fields, for somebody to fill in. */
     JsonNode sample();
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
@@ -26,6 +27,28 @@ class PlainAvroTest {
                     + "{'name':'items','type':{'type':'array','items':{'type':'record','name':'Item','fields':[{'name':'price','type':['null',"
                     + MONEY + "]},"
                     + "{'name':'day','type':{'type':'int','logicalType':'date'},'default':0},{'name':'next','type':['null','Item'],'default':null}]}}}]}";
+
+    /** P and C are records with the same fields. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [C,P]      | [P,C]
+            ["null",C] | ["null",P,C]
+            C          | [P,C]
+            [C,"int"]  | [P,"int",C]
+            """)
+    void dataOfAnEarlierVersionStaysInItsBranch(String earlier, String later) throws IOException {
+        UnaryOperator<String> list = type -> "{'type':'array','items':"
+                + type.replaceAll("[PC]", "{'type':'record','name':'shop.$0','fields':[{'name':'id','type':'int'}]}")
+                + "}";
+        Schema newest = schema(list.apply(later));
+
+        byte[] written = new PlainAvro(newest)
+                .rewrite(
+                        new PlainCodec.Data(JsonData.require(json("[{'id':7}]")), null),
+                        new PlainAvro(schema(list.apply(earlier))));
+
+        assertThat(written).isEqualTo(avroBytes(newest, json("[{'shop.C':{'id':7}}]")));
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

@@ -8,19 +8,21 @@ import io.ottla.records.codec.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes with the chosen version of a subject, or with its newest. Data that the newest refuses gets the version that its line names. */
 final class SubjectEncoder implements EncodingOptions.Encoder {
+    private static final int MAX_VERSIONS = 1_000;
+
     private final SchemaCatalog catalog;
     private final String subject;
     private final boolean chosen;
     private final @Nullable String message;
     private final KnownSchema first;
 
-    /** It holds only versions that the subject has. */
-    private final Map<Integer, KnownSchema> versions = new HashMap<>();
+    private final Map<Integer, Optional<KnownSchema>> versions = new HashMap<>();
 
     /** Throws {@link SchemaCatalog.Missing} if the subject or the version does not exist. */
     SubjectEncoder(SchemaCatalog catalog, String subject, @Nullable Integer version, @Nullable String message) {
@@ -35,20 +37,32 @@ final class SubjectEncoder implements EncodingOptions.Encoder {
     public byte[] encode(byte[] typed, JsonNode decoding) {
         JsonNode data = JsonData.require(EncodingOptions.text(typed));
         String name = message == null ? decoding.path("message").textValue() : message;
+        Optional<KnownSchema> own = version(decoding.path("version").asInt());
         try {
-            return first.write(data, name);
+            return first.rewrite(data, name, own.orElse(first));
         } catch (UnfitData unfit) {
-            int own = decoding.path("version").asInt();
-            if (chosen || own < 1) {
-                throw unfit;
-            }
             try {
-                return versions.computeIfAbsent(own, number -> fetch(() -> catalog.version(subject, number)))
-                        .write(data, name);
-            } catch (SchemaCatalog.Missing | UnfitData neither) {
+                return own.filter(unused -> !chosen).orElseThrow(() -> unfit).write(data, name);
+            } catch (UnfitData neither) {
                 throw unfit;
             }
         }
+    }
+
+    private Optional<KnownSchema> version(int number) {
+        if (number < 1) {
+            return Optional.empty();
+        }
+        if (versions.size() >= MAX_VERSIONS) {
+            versions.clear();
+        }
+        return versions.computeIfAbsent(number, unused -> {
+            try {
+                return Optional.of(fetch(() -> catalog.version(subject, number)));
+            } catch (SchemaCatalog.Missing missing) {
+                return Optional.empty();
+            }
+        });
     }
 
     private static KnownSchema fetch(Supplier<SchemaCatalog.Entry> lookup) {
