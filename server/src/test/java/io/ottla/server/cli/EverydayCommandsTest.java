@@ -70,6 +70,22 @@ class EverydayCommandsTest {
     }
 
     @Test
+    void anUndoGivesNoOffsetToATopicThatWasCreatedAgain() throws Exception {
+        Path undo = folder.resolve("undo-again");
+        fill("again", 10);
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.kafka().toString()))) {
+            admin.alterConsumerGroupOffsets("late", Map.of(new TopicPartition("again", 0), new OffsetAndMetadata(8)))
+                    .all()
+                    .get();
+        }
+        kafka(0, "group reset late --topic again --to-earliest --execute --undo-file " + undo);
+        kafka(0, "topic delete again");
+        fill("again", 10);
+
+        assertThat(kafka(1, "group undo " + undo + " --execute").err()).contains("created again", "again;");
+    }
+
+    @Test
     void showsMovesAndDeletesGroups() throws Exception {
         Map<TopicPartition, OffsetAndMetadata> noted =
                 Map.of(new TopicPartition("grouped", 0), new OffsetAndMetadata(4, "noted"));

@@ -346,6 +346,9 @@ class SafeCommandsTest {
 
         assertThat(refused("topic delete _schemas -b " + cluster.node().kafka()))
                 .startsWith("Ottla needs _schemas. It holds all schemas.");
+        assertThat(cluster.run(1, "topic alter old-configs-placement --partitions 3")
+                        .err())
+                .contains("with the partitions that it has");
         CapturedCli script = cluster.run(0, "topic delete old-configs-placement");
         assertThat(script.err()).startsWith("Ottla needs old-configs-placement. It holds which node");
         assertThat(script.out()).isEqualTo("deleted topic old-configs-placement\n");

@@ -75,10 +75,11 @@ final class GroupUndoCommand implements Callable<Integer> {
             GroupPositions positions = Groups.ofIdle(admin, undo.group(), Boolean.TRUE.equals(undo.shareGroup()));
             Map<TopicPartition, @Nullable Long> next = new LinkedHashMap<>();
             undo.offsets().forEach(was -> next.put(was.topicPartition(), was.committedOffset()));
-            Topics.describe(
-                    cluster,
-                    admin,
-                    next.keySet().stream().map(TopicPartition::topic).distinct().toList());
+            List<String> recreated = undo.recreated(Topics.describe(cluster, admin, UndoFile.topics(next.keySet())));
+            if (!recreated.isEmpty()) {
+                throw new CommandFailure("the saved offsets are of other records, because these topics were created"
+                        + " again since the reset: " + Words.commas(recreated) + "; remove their offsets from " + file);
+            }
             boolean moved = warnOfMoves(undo, positions);
             Optional<String> denial = GroupReset.denial(admin, next.keySet());
             denial.ifPresent(console.err()::println);

@@ -19,10 +19,13 @@ import java.time.Clock;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +37,14 @@ import org.jspecify.annotations.Nullable;
  * @param offsets of each partition that was moved
  * @param shareGroup true for a share group; otherwise absent
  * @param clusterId absent in the files of 0.2.0, which have no new offsets either
+ * @param topicIds by the topics' names; absent in the files of 0.2.0
  */
 record UndoFile(
         String group,
         List<Was> offsets,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean shareGroup,
-        @Nullable String clusterId) {
+        @Nullable String clusterId,
+        @Nullable Map<String, String> topicIds) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
     /**
@@ -86,7 +91,27 @@ record UndoFile(
                 positions.group(),
                 offsets,
                 positions.shared() ? true : null,
-                Await.result(admin.describeCluster().clusterId()));
+                Await.result(admin.describeCluster().clusterId()),
+                idsOf(Await.result(admin.describeTopics(topics(next.keySet())).allTopicNames())));
+    }
+
+    static List<String> topics(Collection<TopicPartition> partitions) {
+        return partitions.stream().map(TopicPartition::topic).distinct().toList();
+    }
+
+    private static Map<String, String> idsOf(Map<String, TopicDescription> topics) {
+        Map<String, String> ids = new TreeMap<>();
+        topics.forEach((name, topic) -> ids.put(name, String.valueOf(topic.topicId())));
+        return ids;
+    }
+
+    /** Those of these topics that were deleted and created again since the file was saved. */
+    List<String> recreated(Map<String, TopicDescription> topics) {
+        return idsOf(topics).entrySet().stream()
+                .filter(now -> topicIds != null
+                        && !topicIds.getOrDefault(now.getKey(), now.getValue()).equals(now.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** A file in the working folder, named after the group as far as names of files go. */

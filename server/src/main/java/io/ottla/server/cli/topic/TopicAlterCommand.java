@@ -2,7 +2,9 @@ package io.ottla.server.cli.topic;
 
 import io.ottla.admin.Settings;
 import io.ottla.admin.Units;
+import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Confirmation;
@@ -68,6 +70,9 @@ final class TopicAlterCommand implements Callable<Integer> {
         if (partitions == null && changes.isEmpty()) {
             throw new UsageError("nothing to change: give --partitions, --config or --delete-config");
         }
+        TopicPurpose.of(name).filter(unused -> partitions != null).ifPresent(purpose -> {
+            throw new CommandFailure("Ottla needs " + name + " with the partitions that it has. " + purpose);
+        });
         try (Admin admin = cluster.admin()) {
             if (partitions != null && !changes.isEmpty()) {
                 grow(admin, partitions, true);

@@ -21,7 +21,8 @@ class UndoFileTest {
 
     @Test
     void readsAFileThatWasSavedAsUtf16() throws IOException {
-        UndoFile undo = new UndoFile("dílna", List.of(new UndoFile.Was("t", 1, null, null, null, null)), null, null);
+        UndoFile undo =
+                new UndoFile("dílna", List.of(new UndoFile.Was("t", 1, null, null, null, null)), null, null, null);
         Path file = Files.writeString(folder.resolve("undo"), JsonOutput.text(undo), StandardCharsets.UTF_16);
 
         assertThat(UndoFile.read(file)).isEqualTo(undo);
