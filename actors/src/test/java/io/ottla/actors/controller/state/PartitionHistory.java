@@ -220,7 +220,8 @@ final class PartitionHistory {
     }
 
     private void told(Controller.Command command) {
-        applied(decisions.decide(image, command).events(), Step.OTHER, Set.of());
+        Step step = command instanceof Controller.ElectLeaders ? Step.ELECT : Step.OTHER;
+        applied(decisions.decide(image, command).events(), step, Set.of());
     }
 
     private void applied(List<MetadataEvent> decided, Step step, Set<Integer> unreliable) {

@@ -17,6 +17,7 @@ final class PartitionInvariants {
     /** What a step is allowed to do to the assignment. */
     enum Step {
         CANCEL,
+        ELECT,
         HEAL,
         PROPOSE,
         OTHER
@@ -116,6 +117,14 @@ final class PartitionInvariants {
         hold(
                 "an empty copy leads only when no other lives",
                 !elected || step == Step.PROPOSE || !hasNothing || !anotherLives,
+                old + " -> " + now);
+        boolean isUnfinished = old.addingReplicas().contains(now.leader())
+                && !old.isr().contains(now.leader())
+                && !old.elr().contains(now.leader())
+                && now.leader() != old.lastKnownLeader();
+        hold(
+                "the unfinished copy of a move leads only if an operator asks",
+                !elected || step == Step.PROPOSE || step == Step.ELECT || !isUnfinished,
                 old + " -> " + now);
     }
 
