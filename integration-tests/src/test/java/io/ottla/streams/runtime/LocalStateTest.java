@@ -38,6 +38,8 @@ import org.apache.kafka.streams.state.QueryableStoreTypes;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalStateTest extends OnCluster {
 
@@ -294,11 +296,12 @@ class LocalStateTest extends OnCluster {
         awaitValue(second, "theirs", 7L);
     }
 
-    @Test
-    void stateFromBeforeARunOnKafkasLibraryIsRestoredAnew() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"0_0", "0_7", "kafka-streams-process-metadata"})
+    void stateFromBeforeARunOnKafkasLibraryIsRestoredAnew(String trace) throws Exception {
         Path oldFile = Files.createFile(closedDatabase().resolve("old"));
         Files.setLastModifiedTime(folder.resolve(id + "/ottla/0_0"), FileTime.fromMillis(1000));
-        Files.createDirectories(folder.resolve(id + "/0_0"));
+        Files.createDirectories(folder.resolve(id + "/" + trace));
         awaitValue(start(counter()), "a", 1L);
         assertThat(oldFile).doesNotExist();
     }

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -38,6 +42,41 @@ class StreamsGroupTest extends OnCluster {
         settings.put("heartbeat.interval.ms", 200);
         setOnGroup("streams.initial.rebalance.delay.ms", "0");
         setOnGroup("streams.assignment.interval.ms", "0");
+    }
+
+    @Test
+    void aSecondInputThatGrowsLaterIsReadToo() {
+        settings.put("metadata.max.age.ms", 500);
+        createTopic(id + "-second");
+        Set<String> seen = ConcurrentHashMap.newKeySet();
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(List.of(id, id + "-second")).foreach((key, value) -> seen.add(key));
+        KafkaStreams streams = start(builder);
+        await(() -> activeTasks(streams).count() == 1);
+        Brokers.await(
+                admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
+        await(() -> activeTasks(streams).count() == 2);
+
+        Brokers.await(admin.createPartitions(Map.of(id + "-second", NewPartitions.increaseTo(2)))
+                .all());
+        writeTo(id + "-second", WORDS);
+
+        await(() -> seen.size() == WORDS.length);
+        await(() -> commits().containsKey(new TopicPartition(id + "-second", 1)));
+    }
+
+    @Test
+    void aMemberReportsItsFilesBeforeItGetsAnyTask() {
+        write("a");
+        KafkaStreams first = start(counter());
+        awaitValue(first, "a", 1L);
+        first.close();
+        setOnGroup("streams.initial.rebalance.delay.ms", "600000");
+
+        start(counter());
+
+        await(() -> describe().members().stream()
+                .anyMatch(member -> !member.taskOffsets().isEmpty()));
     }
 
     @Test

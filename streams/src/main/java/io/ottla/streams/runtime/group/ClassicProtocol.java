@@ -6,7 +6,6 @@ import io.ottla.streams.runtime.restore.LocalTask;
 import io.ottla.streams.runtime.topics.InternalTopics;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -129,10 +128,7 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
     }
 
     private Map<TaskId, Long> offsetSums() {
-        Map<TaskId, Long> sums = new HashMap<>();
-        state.checkpoints()
-                .forEach((id, saved) -> sums.put(
-                        id, saved.values().stream().mapToLong(Long::longValue).sum()));
+        Map<TaskId, Long> sums = state.storedSums();
         for (LocalTask task : state.tasks()) {
             long standing = task.caughtUp() ? Join.CAUGHT_UP : task.positionSum();
             sums.put(task.id(), task.phase() == LocalTask.Phase.RUNNING ? Join.RUNNING : standing);

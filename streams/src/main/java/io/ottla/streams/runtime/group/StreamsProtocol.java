@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.internals.AsyncKafkaConsumer;
 import org.apache.kafka.clients.consumer.internals.StreamsRebalanceData;
 import org.apache.kafka.clients.consumer.internals.StreamsRebalanceListener;
 import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.requests.StreamsGroupHeartbeatResponse;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -37,6 +38,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
     private final StreamsRebalanceData data;
     private final Interval refresh;
     private Map<String, Integer> partitionCounts = Map.of();
+    private Map<TaskId, Long> storedSums = Map.of();
     // The consumer's network thread reads both sums.
     private volatile Map<StreamsRebalanceData.TaskId, Long> offsetSums = Map.of();
     private volatile Map<StreamsRebalanceData.TaskId, Long> endSums = Map.of();
@@ -75,6 +77,7 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
         data.setReconciledAssignment(StreamsRebalanceData.Assignment.EMPTY);
         data.setStatuses(List.of());
         checkTopics();
+        readCheckpoints();
         List<String> topics = app.plan().subtopologies().stream()
                 .flatMap(part -> part.sourceTopics().stream())
                 .toList();
@@ -96,11 +99,27 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
     public void afterPoll() {
         if (refresh.due()) {
             data.statuses().forEach(status -> handleStatus(status.statusCode(), status.statusDetail()));
-            if (member.answer() != null) {
+            Answer answer = member.answer();
+            if (answer != null && inputHasGrown()) {
+                checkTopics();
+                assign(answer.share(), answer.settled());
+            } else if (answer != null) {
                 app.setTaskMap(translation.taskMap(partitionCounts, data));
             }
             reportProgress();
         }
+    }
+
+    /** The consumer is assigned a task's partition of every source, also of one that lacks it. Adding it there changes no task. */
+    private boolean inputHasGrown() {
+        return member.consumer().assignment().stream()
+                .filter(this::isUnknown)
+                .anyMatch(input -> input.partition()
+                        < member.consumer().partitionsFor(input.topic()).size());
+    }
+
+    private boolean isUnknown(TopicPartition input) {
+        return input.partition() >= partitionCounts.getOrDefault(input.topic(), 0);
     }
 
     private void handleStatus(byte code, String detail) {
@@ -117,14 +136,27 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
         }
     }
 
-    /** The coordinator promotes a warm-up copy when these sums are close enough. */
+    private void readCheckpoints() {
+        storedSums = state.storedSums();
+        reportProgress();
+    }
+
+    private static StreamsRebalanceData.TaskId onWire(TaskId task) {
+        return new StreamsRebalanceData.TaskId(Integer.toString(task.subtopology()), task.partition());
+    }
+
+    /** The coordinator gives a task to a process that has its files, and promotes a warm-up copy when these sums are close enough. */
     private void reportProgress() {
         Map<StreamsRebalanceData.TaskId, Long> offsets = new HashMap<>();
         Map<StreamsRebalanceData.TaskId, Long> ends = new HashMap<>();
+        storedSums.forEach((task, sum) -> {
+            if (!state.isLocked(task) && app.findPart(task).isPresent()) {
+                offsets.put(onWire(task), sum);
+            }
+        });
         for (LocalTask task : member.tasks().open()) {
             if (task.phase() != LocalTask.Phase.RUNNING && !task.changelogs().isEmpty()) {
-                var id = new StreamsRebalanceData.TaskId(
-                        Integer.toString(task.id().subtopology()), task.id().partition());
+                var id = onWire(task.id());
                 long sum = task.positionSum();
                 offsets.put(id, sum);
                 ends.put(id, sum + task.lag());
@@ -149,26 +181,22 @@ final class StreamsProtocol implements MemberProtocol, StreamsRebalanceListener 
             Set<TaskId> active = StreamsGroupData.tasks(assignment.activeTasks());
             Set<TaskId> copies = StreamsGroupData.tasks(assignment.standbyTasks());
             copies.addAll(StreamsGroupData.tasks(assignment.warmupTasks()));
-            if (member.consumer().assignment().stream()
-                    .anyMatch(input -> input.partition() >= partitionCounts.getOrDefault(input.topic(), 0))) {
+            if (member.consumer().assignment().stream().anyMatch(this::isUnknown)) {
                 checkTopics();
             }
-            TaskMap taskMap = translation.taskMap(partitionCounts, data);
-            if (!data.shutdownRequested()
-                    && active.stream().anyMatch(id -> id.partition() >= taskMap.taskCount(app.part(id)))) {
-                throw new TimeoutException("The brokers do not list all assigned partitions yet");
-            }
-            member.assign(new Answer(
-                    Answer.Refusal.NONE,
-                    "",
-                    new StickyAssignment.Share(active, copies, Set.of()),
-                    taskMap,
-                    assignment.isGroupReady(),
-                    "",
-                    "",
-                    Answer.NEVER));
+            assign(new StickyAssignment.Share(active, copies, Set.of()), assignment.isGroupReady());
+            readCheckpoints();
             data.setReconciledAssignment(assignment);
         });
+    }
+
+    private void assign(StickyAssignment.Share share, boolean settled) {
+        TaskMap taskMap = translation.taskMap(partitionCounts, data);
+        if (!data.shutdownRequested()
+                && share.active().stream().anyMatch(id -> id.partition() >= taskMap.taskCount(app.part(id)))) {
+            throw new TimeoutException("The brokers do not list all assigned partitions yet");
+        }
+        member.assign(new Answer(Answer.Refusal.NONE, "", share, taskMap, settled, "", "", Answer.NEVER));
     }
 
     @Override

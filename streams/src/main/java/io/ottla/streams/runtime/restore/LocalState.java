@@ -77,6 +77,17 @@ public final class LocalState {
         return found;
     }
 
+    /** The sum of those offsets, for each task whose files can be used. */
+    public Map<TaskId, Long> storedSums() {
+        Map<TaskId, Long> sums = new HashMap<>();
+        checkpoints().forEach((id, saved) -> {
+            if (!directory.libraryRanSince(id.toString())) {
+                sums.put(id, saved.values().stream().mapToLong(Long::longValue).sum());
+            }
+        });
+        return sums;
+    }
+
     /** Deletes the files of tasks that no thread has had since this time, and those from Kafka's library if changelogs can restore them. */
     public void deleteUnusedSince(long timeMs, Predicate<TaskId> restorable) {
         for (TaskId id : directory.storedTasks()) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class StateDirectory implements AutoCloseable {
     static final String GLOBAL = "global";
     private static final Logger LOG = LoggerFactory.getLogger(StateDirectory.class);
+    private static final String LIBRARY_RAN = "library-ran";
     private static final Pattern TASK = Pattern.compile("[0-9]+_[0-9]+");
     private final Path application;
     private final Path root;
@@ -48,6 +50,7 @@ public final class StateDirectory implements AutoCloseable {
             if (lock.tryLock() == null) {
                 throw new OverlappingFileLockException();
             }
+            noteLibrarysRun();
             Path file = root.resolve("process-id");
             if (Files.exists(file) && Files.size(file) == processId.length()) {
                 processId = Files.readString(file);
@@ -115,10 +118,24 @@ public final class StateDirectory implements AutoCloseable {
                 || Files.isDirectory(task.resolve("rocksdb").resolve(store));
     }
 
-    /** Whether Kafka's library has used the task more recently than this one. */
-    boolean libraryCopyIsNewer(String task) {
-        return application.resolve(task).toFile().lastModified()
+    /** Whether Kafka's library has run here since this engine used the task. It may have run the task elsewhere. */
+    boolean libraryRanSince(String task) {
+        return Math.max(
+                        root.resolve(LIBRARY_RAN).toFile().lastModified(),
+                        application.resolve(task).toFile().lastModified())
                 > folder(task).toFile().lastModified();
+    }
+
+    /** Keeps the time, because the library's files are deleted long before every task has been opened. */
+    private void noteLibrarysRun() throws IOException {
+        long ranMs = Stream.concat(tasksIn(application), Stream.of(GLOBAL, "kafka-streams-process-metadata"))
+                .mapToLong(name -> application.resolve(name).toFile().lastModified())
+                .max()
+                .orElse(0);
+        Path note = root.resolve(LIBRARY_RAN);
+        if (ranMs > note.toFile().lastModified()) {
+            Files.setLastModifiedTime(Files.writeString(note, ""), FileTime.fromMillis(ranMs));
+        }
     }
 
     /** Whether this engine has files of a task here, and Kafka's library has none that are newer. */

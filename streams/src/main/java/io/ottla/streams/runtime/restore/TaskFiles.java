@@ -44,7 +44,7 @@ final class TaskFiles {
         refuseUnreadableState();
         if (checkpoint.read().isEmpty() && (settings.exactlyOnce() || checkpoint.exists())) {
             wipe();
-        } else if (directory.libraryCopyIsNewer(folder)) {
+        } else if (directory.libraryRanSince(folder)) {
             // While Kafka's library ran, the changelogs may have been reset or have lost deletions to compaction.
             wipeLoggedStores();
         }
