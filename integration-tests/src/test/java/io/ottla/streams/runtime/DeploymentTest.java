@@ -18,6 +18,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.processor.api.ContextualProcessor;
@@ -25,6 +26,7 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new version of an application follows an old one, or runs beside it. */
@@ -86,24 +88,48 @@ class DeploymentTest extends OnCluster {
                 && activeTasks(added).count() == 1);
     }
 
-    @Test
-    void anInstanceWithAnAddedRepartitionCreatesItsTopicBesideALeaderWithoutIt() {
+    /** Without a name there is no repartition. */
+    private StreamsBuilder repartitioning(String name) {
+        StreamsBuilder builder = new StreamsBuilder();
+        KStream<String, String> input = builder.stream(id);
+        (name.isEmpty() ? input : input.repartition(Repartitioned.as(name))).foreach((key, value) -> seen.add(key));
+        return builder;
+    }
+
+    private List<String> writeKeys(String prefix) {
+        List<String> keys = IntStream.range(0, 20).mapToObj(i -> prefix + i).toList();
+        write(keys.toArray(String[]::new));
+        return keys;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', new, true", "old, new, true", "old, new, false", "old, '', false"})
+    void versionsWithOtherRepartitionsLoseNoRecordWhicheverStays(String before, String after, boolean withdrawn) {
         Brokers.await(
                 admin.createPartitions(Map.of(id, NewPartitions.increaseTo(4))).all());
-        KafkaStreams old = startAnother(reading("old"));
-        StreamsBuilder builder = new StreamsBuilder();
-        builder.<String, String>stream(id)
-                .repartition(Repartitioned.as("added"))
-                .foreach((key, value) -> seen.add(key));
-        KafkaStreams added = startAnother(builder);
-        await(() -> activeTasks(added).count() == 2);
-        List<String> keys = IntStream.range(0, 20).mapToObj(i -> "k" + i).toList();
-        write(keys.toArray(String[]::new));
-        await(() ->
-                commits().values().stream().mapToLong(OffsetAndMetadata::offset).sum() == keys.size());
-        old.close();
-        await(() -> seen.containsAll(keys));
+        KafkaStreams old = startAnother(repartitioning(before));
+        KafkaStreams canary = startAnother(repartitioning(after));
+        List<String> beside = writeKeys("beside");
+        await(() -> seen.containsAll(beside));
+
+        (withdrawn ? canary : old).close();
+
+        List<String> alone = writeKeys("alone");
+        await(() -> seen.containsAll(alone));
         assertThat(failure).isNotDone();
+    }
+
+    @Test
+    void aRenamedRepartitionIsRefusedWhileRecordsWaitInTheOldOne() throws Exception {
+        KafkaStreams old = startAnother(repartitioning("old"));
+        write("first");
+        await(() -> committed(id + "-old-repartition") == 1);
+        old.close();
+        writeTo(id + "-old-repartition", "waits", "too");
+
+        start(repartitioning("new"));
+
+        assertThat(failure.get()).hasMessageContainingAll("old-repartition", "allow.state.abandonment");
     }
 
     private StreamsBuilder counting(String... stores) {
@@ -131,6 +157,7 @@ class DeploymentTest extends OnCluster {
     void aStaticLeaderThatReturnsWithARenamedStoreFailsAlone() throws Exception {
         Brokers.await(
                 admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
+        settings.put("session.timeout.ms", 600_000);
         settings.put("group.instance.id", "leader");
         KafkaStreams leader = startAnother(counter());
         settings.put("group.instance.id", "other");
@@ -156,6 +183,7 @@ class DeploymentTest extends OnCluster {
         assertThat(failure.get()).hasMessageContaining("renamed-changelog");
         write(keys.toArray(String[]::new));
         await(() -> commits().get(kept).offset() == 2 * before);
+        await(() -> activeTasks(other).count() == 2);
         assertThat(other.state().isRunningOrRebalancing()).isTrue();
     }
 

@@ -5,21 +5,72 @@ import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.task.OffsetMetadata;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices that a store would start empty although the previous run had state: it was renamed, or its changelog is gone. */
+/** Notices that this version would leave state of the previous run behind: a store or a repartition was renamed, or a changelog is gone. */
 public record AbandonedState(Instance app, LocalState state) {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
+    private static final Pattern REPARTITION =
+            Pattern.compile("(?i).*(-repartition|-subscription-(registration|response)(-[0-9]+)?-topic)");
 
-    /** Describes a renamed store. Warns about changelogs that fell out of use earlier, or at an unknown time. */
+    /** Whether a topic has the name of a repartition topic. Those of a foreign-key join count too. */
+    public static boolean isRepartition(String applicationId, String topic) {
+        return topic.startsWith(applicationId + "-")
+                && REPARTITION.matcher(topic).matches();
+    }
+
+    /** Describes a renamed store, or a renamed repartition topic with unread records. */
     public Optional<String> find(Set<String> missing, Set<String> allTopics) {
+        return renamedStore(missing, allTopics).or(() -> renamedRepartition(missing, allTopics));
+    }
+
+    private Optional<String> renamedRepartition(Set<String> missing, Set<String> allTopics) {
+        Set<String> used = app.plan().repartitionTopics().keySet();
+        Set<String> unused = allTopics.stream()
+                .filter(topic -> isRepartition(app.settings().applicationId(), topic) && !used.contains(topic))
+                .collect(Collectors.toSet());
+        if (unused.isEmpty()
+                || Collections.disjoint(missing, used)
+                || app.settings().mayAbandonState()) {
+            return Optional.empty();
+        }
+        Map<TopicPartition, OffsetAndMetadata> commits = app.brokers().commits();
+        commits.keySet().removeIf(partition -> !unused.contains(partition.topic()));
+        Map<TopicPartition, Long> ends =
+                Brokers.await(app.brokers().endOffsets(commits.keySet(), new ListOffsetsOptions()));
+        Set<String> left = new TreeSet<>();
+        Set<String> unread = new TreeSet<>();
+        commits.forEach((partition, commit) -> {
+            left.add(partition.topic());
+            // The last offset may be a transaction's marker.
+            if (ends.getOrDefault(partition, 0L) > commit.offset() + 1) {
+                unread.add(partition.topic());
+            }
+        });
+        if (unread.isEmpty() && !left.isEmpty()) {
+            LOG.warn("This version does not read {}. Records that an older instance still writes there are lost", left);
+        }
+        return unread.isEmpty()
+                ? Optional.empty()
+                : Optional.of("this version would never process the records that wait in " + unread
+                        + "; give the repartitions their old names, let the old version finish while its inputs pause, or set "
+                        + Settings.ALLOW_ABANDONMENT + "=true");
+    }
+
+    /** Warns about changelogs that fell out of use earlier, or at an unknown time. */
+    private Optional<String> renamedStore(Set<String> missing, Set<String> allTopics) {
         Set<String> fresh = changelogs(missing);
         Set<String> unused = changelogs(allTopics);
         unused.removeAll(app.changelogTopics());

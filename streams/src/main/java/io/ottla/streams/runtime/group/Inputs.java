@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime.group;
 
+import io.ottla.streams.runtime.earlier.AbandonedState;
 import io.ottla.streams.topology.Subtopology;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,8 +32,14 @@ record Inputs(String text) {
         return ENTRY_START.splitAsStream(text);
     }
 
-    /** The numbers of the sub-topologies on which both agree. */
-    Set<Integer> commonParts(Inputs other) {
+    /**
+     * The numbers of the sub-topologies on which both agree. There are none if their repartition topics differ: one version would
+     * write records that the group does not read.
+     */
+    Set<Integer> commonParts(Inputs other, String applicationId) {
+        if (!repartitions(applicationId).equals(other.repartitions(applicationId))) {
+            return Set.of();
+        }
         Set<String> theirs = other.entries().collect(Collectors.toSet());
         return entries()
                 .filter(theirs::contains)
@@ -43,6 +50,12 @@ record Inputs(String text) {
     /** Whether the two may be versions of one application: they name a common topic, or one of them has a pattern. */
     boolean related(Inputs other) {
         return hasPattern() || other.hasPattern() || !Collections.disjoint(topics(), other.topics());
+    }
+
+    private Set<String> repartitions(String applicationId) {
+        return topics().stream()
+                .filter(topic -> AbandonedState.isRepartition(applicationId, topic))
+                .collect(Collectors.toSet());
     }
 
     private boolean hasPattern() {

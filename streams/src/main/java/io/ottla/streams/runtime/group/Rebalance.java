@@ -84,7 +84,9 @@ final class Rebalance {
                 refuse(id, Answer.refuse(Answer.Refusal.TOPOLOGY, reason, join));
             } else {
                 var share = new StickyAssignment.Share();
-                share.active().addAll(member(id, join).active());
+                StickyAssignment.Member member = member(id, join);
+                share.active().addAll(member.active());
+                share.active().removeIf(task -> !member.subtopologies().contains(task.subtopology()));
                 share.standby().addAll(join.standby());
                 kept.put(id, share);
             }
@@ -131,7 +133,7 @@ final class Rebalance {
                 owned,
                 join.standby(),
                 join.offsets(),
-                inputs.commonParts(join.inputs()),
+                inputs.commonParts(join.inputs(), app.settings().applicationId()),
                 join.tags());
     }
 
@@ -214,6 +216,7 @@ final class Rebalance {
         return join.inputs().equals(inputs)
                 ? ""
                 : "This instance reads " + join.inputs().text() + ", but the leader of its group reads " + inputs.text()
-                        + ". It runs only the sub-topologies on which both agree, until all instances have the same version";
+                        + ". Until all instances have the same version, it runs only the sub-topologies on which both agree,"
+                        + " and none if their repartition topics differ";
     }
 }

@@ -27,6 +27,7 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.StreamsException;
 import org.apache.kafka.streams.errors.TaskCorruptedException;
+import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.TaskId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,6 +77,7 @@ final class StreamThread extends Thread {
     private final Retries retries = new Retries();
     private volatile Phase phase = Phase.CREATED;
     private volatile boolean stopping;
+    private volatile boolean refused;
     private volatile long maxUncommittedBytes = Long.MAX_VALUE;
     private volatile CloseOptions closing = CloseOptions.timeout(CLOSE_TIMEOUT);
 
@@ -155,7 +157,7 @@ final class StreamThread extends Thread {
 
     /** Without a choice, the thread leaves its group unless it is a static member. */
     void requestStop(org.apache.kafka.streams.CloseOptions.@Nullable GroupMembershipOperation membership) {
-        if (membership != null) {
+        if (membership != null && !refused) {
             var chosen = CloseOptions.GroupMembershipOperation.valueOf(membership.name());
             boolean remains = chosen == CloseOptions.GroupMembershipOperation.DEFAULT && !app.streamsGroup();
             closing = CloseOptions.groupMembershipOperation(
@@ -177,6 +179,12 @@ final class StreamThread extends Thread {
             enter(Phase.PARTITIONS_REVOKED);
             tasks.abandon();
             Utils.closeQuietly(output, "producer");
+            if (e instanceof TopologyException) {
+                // A restart would be refused again. A static member that stayed would keep its tasks, or lead the
+                // group.
+                closing = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
+                refused = true;
+            }
             stopping = true;
             supervisor.failed(e, true, group::announceShutdown);
         } finally {

@@ -43,9 +43,12 @@ class GroupTextTest {
     @Test
     void versionsAgreeOnTheSubtopologiesThatReadTheSame() {
         Inputs old = new Inputs("0:[a] 1:[app-r] 2:[]x[0-9] y");
-        assertThat(old.commonParts(new Inputs("0:[a, b] 1:[app-r] 2:[]x[0-9] y 3:[c]")))
+        assertThat(old.commonParts(new Inputs("0:[a, b] 1:[app-r] 2:[]x[0-9] y 3:[c]"), "app"))
                 .containsExactlyInAnyOrder(1, 2);
-        assertThat(old.commonParts(new Inputs("0:[c] 1:[a]"))).isEmpty();
+        assertThat(old.commonParts(new Inputs("0:[c] 1:[a]"), "app")).isEmpty();
+        assertThat(new Inputs("0:[a] 1:[app-1-repartition]")
+                        .commonParts(new Inputs("0:[a] 1:[app-2-repartition]"), "app"))
+                .isEmpty();
         assertThat(new Inputs("0:[a]").related(new Inputs("0:[c] 1:[a, b]"))).isTrue();
         assertThat(new Inputs("0:[a]").related(new Inputs("0:[b]"))).isFalse();
     }
