@@ -76,6 +76,20 @@ class LinkOperationsTest {
     }
 
     @Test
+    void offsetsWaitForTheMarkerOfTheirResults() {
+        EAST.create("marker-out");
+        mirror("marker", Map.of());
+        try (var results = EAST.begin("marker-out", "result")) {
+            EAST.commit("marker", 1);
+            WEST.awaitLink("marker", "/problems/group offsets", "marker-out-0");
+            assertThat(WEST.committed("marker")).isEmpty();
+
+            results.commitTransaction();
+        }
+        WEST.awaitCommitted("marker", 1);
+    }
+
+    @Test
     void aLinkBeginsAtATimeOrAtTheEndAndCopiesCompactedAndLaterTopicsWhole() {
         List.of("timed", "ended", "ended-table").forEach(EAST::create);
         EAST.configure("ended-table", "cleanup.policy", "compact");

@@ -422,8 +422,7 @@ class LinkTest {
         mirror("half");
         try (var open = EAST.begin("half", "b")) {
             Side.write(open, "half-other", "c");
-            EAST.commit("half", 2);
-            WEST.awaitCommitted("half", 2);
+            soon(() -> assertThat(WEST.latest("half").offset()).isEqualTo(2));
             assertThat(WEST.act("half", "failover")).contains("aborted", "half-0");
             open.commitTransaction();
         }

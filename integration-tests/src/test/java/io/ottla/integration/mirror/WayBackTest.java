@@ -82,6 +82,24 @@ class WayBackTest {
     }
 
     @Test
+    void reversingAllLeavesTheTopicsOfOtherLinksAlone() {
+        EAST.create("seeded", "a");
+        WEST.link("seeded", EAST);
+        WEST.awaitRecords("seeded", "0:a");
+        WEST.act("seeded", "failover");
+        EAST.write("seeded", "b");
+        EAST.link("unrelated", WEST);
+
+        json(EAST.send(
+                "POST",
+                Side.LINKS + "/unrelated/mirrors:truncate-and-restore?confirm=true",
+                Map.of("mirror_topic_name_pattern", ".*")));
+
+        EAST.write("seeded", "c");
+        EAST.awaitRecords("seeded", "0:a", "1:b", "2:c");
+    }
+
+    @Test
     void aGroupThatStaysAheadOfTheSourceIsNamed() {
         EAST.create("further", "a", "b");
         EAST.commit("further", 1);

@@ -228,10 +228,15 @@ public record LinkAdmin(Admin admin) {
 
     /** The high watermarks of all partitions of the topics that exist. One without a leader is not waited for: its end is -1. */
     public Map<TopicPartition, Long> allEnds(Collection<String> topics) {
-        return allEnds(topics(topics));
+        return allEnds(topics(topics), IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** The same for the originals of these mirrors. A topic that was recreated is no original, and is given to the listener. */
+    /** The same up to the first open transaction. */
+    public Map<TopicPartition, Long> allStableEnds(Collection<String> topics) {
+        return allEnds(topics(topics), IsolationLevel.READ_COMMITTED);
+    }
+
+    /** The ends of the originals of these mirrors. A topic that was recreated is no original, and is given to the listener. */
     public Map<TopicPartition, Long> endsOfOriginals(Collection<MirrorTopic> mirrors, Consumer<MirrorTopic> recreated) {
         Answers<String, TopicDescription> described = topics(MirrorTopic.namesOf(mirrors));
         for (MirrorTopic mirror : mirrors) {
@@ -241,10 +246,10 @@ public record LinkAdmin(Admin admin) {
                 recreated.accept(mirror);
             }
         }
-        return allEnds(described);
+        return allEnds(described, IsolationLevel.READ_UNCOMMITTED);
     }
 
-    private Map<TopicPartition, Long> allEnds(Answers<String, TopicDescription> described) {
+    private Map<TopicPartition, Long> allEnds(Answers<String, TopicDescription> described, IsolationLevel isolation) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         described.failures().values().removeIf(UnknownTopicOrPartitionException.class::isInstance);
         described.failures().keySet().forEach(topic -> ends.put(new TopicPartition(topic, 0), -1L));
@@ -258,7 +263,7 @@ public record LinkAdmin(Admin admin) {
                 }
             }
         });
-        ends.putAll(ends(led, IsolationLevel.READ_UNCOMMITTED).values());
+        ends.putAll(ends(led, isolation).values());
         return ends;
     }
 

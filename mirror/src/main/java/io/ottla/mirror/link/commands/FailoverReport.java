@@ -128,7 +128,8 @@ final class FailoverReport {
         List<String> partitions = mirrors.stream()
                 .filter(mirror -> mirror.name().equals(topic))
                 .flatMap(mirror -> mirror.partitions().stream()
-                        .filter(mirror::needsOperator)
+                        .filter(partition ->
+                                mirror.needsOperator(partition) || mirror.state(partition) == MirrorState.ALIGNING)
                         .map(partition -> partition + " (" + mirror.state(partition) + ")"))
                 .toList();
         return partitions.isEmpty() ? "" : "the source's later records are missing in " + GroupSync.named(partitions);

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
@@ -49,8 +50,13 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                                     TopicResult.refusal(
                                             name,
                                             "the source has no writable copy of this topic: promote it or fail it over there first")));
+            // Another team's topic may have a writable copy there too, such as one for tests.
+            Set<String> linked = Set.copyOf(links.target().topicsOf(link.name()));
             List<String> names = links.target().topicNames().stream()
                     .filter(choice::includes)
+                    .filter(name -> choice.names().contains(name)
+                            || linked.contains(name)
+                            || link.settings().selectsTopic(name))
                     .toList();
             Map<String, MirrorTopic> own = links.target().mirrors(names);
             Map<String, MirrorTopic> copies = copies(source, names);
@@ -120,13 +126,14 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
                             CommonEnd.of(partition, copy, formerMirror).checked(partition, consumer));
                 }
             }
-            return reverse(source, original, cuts);
+            return reverse(source, original, cuts, absenceRemark(local));
         } catch (KafkaException e) {
             return TopicResult.refusal(local.name(), Answers.reason(e));
         }
     }
 
-    private TopicResult reverse(LinkAdmin source, TopicDescription original, Map<TopicPartition, CommonEnd> cuts) {
+    private TopicResult reverse(
+            LinkAdmin source, TopicDescription original, Map<TopicPartition, CommonEnd> cuts, String absence) {
         String name = original.name();
         Optional<History> history = History.of(links.target(), source, cuts.keySet());
         Map<TopicPartition, Long> sourceStarts = source.starts(cuts.keySet()).all();
@@ -136,7 +143,8 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
         String outlook = history.filter(found -> !copiedAgain)
                         .map(found -> "; " + found.effect())
                         .orElse("")
-                + gapRemark(sourceStarts, cuts);
+                + gapRemark(sourceStarts, cuts)
+                + absence;
         if (links.dryRun() || (tail.offsets() > 0 && !confirmed)) {
             return preview(tail, outlook);
         }
@@ -178,6 +186,15 @@ record Reversal(LinkCommands links, ClusterClients clients, Link link, boolean c
             return TopicResult.refusal(
                     name, Answers.reason(e) + "; the topic stays read-only: repeat the command, or unfreeze it");
         }
+    }
+
+    private static String absenceRemark(TopicDescription local) {
+        Set<Integer> absent = new TreeSet<>();
+        local.partitions()
+                .forEach(partition -> partition.replicas().stream()
+                        .filter(replica -> !partition.isr().contains(replica))
+                        .forEach(replica -> absent.add(replica.id())));
+        return absent.isEmpty() ? "" : "; it copies nothing until the nodes " + absent + " have made the cut too";
     }
 
     private static String gapRemark(Map<TopicPartition, Long> starts, Map<TopicPartition, CommonEnd> cuts) {

@@ -212,12 +212,14 @@ public final class GroupSync {
                 .ifPresent(wait -> problems.put(
                         HELD,
                         "they are held back, because they are ahead of " + named(wait.partitions())
-                                + ": let that mirror catch up, or set " + LinkSettings.HOLD_BACK + "=false"));
+                                + ": let that mirror catch up and its open transactions end, or set "
+                                + LinkSettings.HOLD_BACK + "=false"));
         return release.offsets();
     }
 
+    /** A failover aborts the open transactions, also one whose offsets the source has committed and whose marker is late. */
     private Map<TopicPartition, Long> copiedEnds(List<MirrorTopic> linked) {
-        return target.allEnds(MirrorTopic.namesOf(linked));
+        return target.allStableEnds(MirrorTopic.namesOf(linked));
     }
 
     /** The topics in which one of the source's offsets is neither copied nor released. */
