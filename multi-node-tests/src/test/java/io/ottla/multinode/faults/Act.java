@@ -37,6 +37,7 @@ enum Act {
     REPLACE_VOLUME(scripted(VolumeActs::replace)),
 
     MOVE_ONE(scripted(AddressActs::moveOne)),
+    START_OLD_COPY(scripted(AddressActs::startOldCopy)),
     MOVE_ALL(scripted(AddressActs::moveAll)),
     SWAP_TWO(scripted(AddressActs::swapTwo)),
     START_STRANGER(scripted(AddressActs::startStranger)),

@@ -3,11 +3,13 @@ package io.ottla.multinode.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.NodeView;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Site;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +28,33 @@ final class AddressActs {
         scene.takeOut(victim);
         scene.moveAway(victim);
         scene.start(victim);
+    }
+
+    /** A node is copied to another machine, and takes records there. The old machine is switched on while the new one is down. */
+    static void startOldCopy(Scene scene, int victim) {
+        OttlaProcess node = scene.node(victim);
+        Path old = node.data().resolveSibling("old-machine");
+        Path current = node.data().resolveSibling("new-machine");
+        SoleReplica sole = SoleReplica.on(scene, victim);
+        scene.stop(victim);
+        Folders.copy(node.data(), old);
+        scene.moveAway(victim);
+        scene.start(victim);
+        sole.assertReadable();
+
+        scene.stop(victim);
+        Folders.move(node.data(), current);
+        Folders.move(old, node.data());
+        scene.moveAway(victim);
+        scene.note("start the old copy of " + victim);
+        node.relaunch();
+        assertThat(node.awaitExit()).as("exit code of the old copy").isNotZero();
+        assertThat(node.log()).contains("an old copy");
+
+        node.wipe();
+        Folders.move(current, node.data());
+        scene.start(victim);
+        sole.assertKept();
     }
 
     /** All nodes end, and come back at other addresses. */

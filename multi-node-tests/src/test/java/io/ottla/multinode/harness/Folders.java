@@ -68,6 +68,17 @@ public final class Folders {
         }
     }
 
+    /** Copies a folder with all that it holds. */
+    public static void copy(Path from, Path to) {
+        try (Stream<Path> all = Files.walk(from)) {
+            for (Path path : all.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot copy " + from + " to " + to, e);
+        }
+    }
+
     /** Makes a folder, and those that it lies in. */
     public static void make(Path dir) {
         try {
