@@ -285,7 +285,8 @@ final class MembershipCore {
                 clusterId.isPresent() ? Optional.empty() : bootstrapped.proposal(),
                 standing,
                 voters(),
-                standing == Standing.UP ? membersWithSelf() : List.of(),
+                // A node that has left would list only itself, and the others would take that for their removal.
+                standing == Standing.UP && !cluster.isTerminated() ? membersWithSelf() : List.of(),
                 directory.level(),
                 isBrokerless());
     }

@@ -112,6 +112,9 @@ public final class HeldLogs implements AutoCloseable {
             TopicIdPartition id = new TopicIdPartition(Uuid.fromString(words[0]), Integer.parseInt(words[2]), words[1]);
             logs.compute(id, (same, before) -> words[3].equals(REMOVED) ? null : State.valueOf(words[3]));
         }
+        if (cleanShutdownEpoch >= 0 && cleanShutdownEpoch < brokerEpoch) {
+            log.warn("the log directories are older than this node's last run, and may lack records; check log.dirs");
+        }
         held = Optional.of(logs).filter(unused -> cleanShutdownEpoch < 0 || cleanShutdownEpoch == brokerEpoch);
     }
 

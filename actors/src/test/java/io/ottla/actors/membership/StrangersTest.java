@@ -7,6 +7,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.Cluster;
+import akka.cluster.typed.Leave;
 import akka.remote.RemoteActorRefProvider;
 import com.typesafe.config.ConfigFactory;
 import io.ottla.actors.journal.state.KnownVoters;
@@ -85,6 +86,26 @@ class StrangersTest {
         new Wire(stranger.classicSystem()).send(told.address(), new MembershipProtocol.Told(withoutIt));
 
         get(member.getWhenTerminated());
+    }
+
+    @Test
+    void aNodeThatHasLeftNamesNoMembersWhileItEnds() throws IOException {
+        NodeAddress address = freeAddress();
+        ActorSystem<Void> leaver = system(0, root, "akka.coordinated-shutdown.terminate-actor-system = off");
+        started(leaver, List.of(address));
+        Wire other = new Wire(stranger(address).classicSystem());
+        NodeStatus before = greeting();
+        Cluster cluster = Cluster.get(leaver);
+
+        cluster.manager().tell(Leave.create(cluster.selfMember().address()));
+        Awaitility.await().atMost(PATIENCE).until(cluster::isTerminated);
+
+        other.send(before.address(), new MembershipProtocol.Hello(outside(address, 2, before.clusterId())));
+        Awaitility.await()
+                .atMost(PATIENCE)
+                .until(() -> heard.stream()
+                        .anyMatch(message -> message instanceof MembershipProtocol.Told told
+                                && told.from().members().isEmpty()));
     }
 
     @Test
@@ -343,10 +364,14 @@ class StrangersTest {
     }
 
     private ActorSystem<Void> system(int port, Path folder) {
+        return system(port, folder, "");
+    }
+
+    private ActorSystem<Void> system(int port, Path folder, String settings) {
         ActorSystem<Void> system = ActorSystem.create(
                 Behaviors.empty(),
                 NodeActors.SYSTEM_NAME,
-                ConfigFactory.parseString("akka.loglevel = WARNING\nottla.journal.format-alone = off")
+                ConfigFactory.parseString("akka.loglevel = WARNING\nottla.journal.format-alone = off\n" + settings)
                         .withFallback(NodeConfig.of("127.0.0.1", port, folder, 1)));
         systems.add(system);
         return system;

@@ -93,6 +93,11 @@ final class KnownLogDirs {
         absent.forEach(
                 dir -> ids.map(known -> known.getProperty(key(dir))).ifPresent(id -> next.setProperty(key(dir), id)));
         formatted.forEach(dir -> next.setProperty(key(dir), idOf(dir).orElseThrow()));
+        ids.ifPresent(known -> known.forEach((dir, id) -> {
+            if (!next.containsValue(id) && !next.containsKey(dir)) {
+                log.warn("log.dirs no longer names {}; any logs there are not used", dataDir.resolve(dir.toString()));
+            }
+        }));
         if (!ids.equals(Optional.of(next))) {
             save(next);
         }
