@@ -83,7 +83,7 @@ final class Comparison {
             }
         }
         int before = problems.size();
-        compareOwnKeywords(reader, writer, path);
+        compareOwnKeywords(Unevaluated.spelledOut(reader), Unevaluated.spelledOut(writer), path);
         withdrawIfAPartFits(before, () -> reader.with(reader.without(Alternatives.TAKEN_APART)), writer);
     }
 

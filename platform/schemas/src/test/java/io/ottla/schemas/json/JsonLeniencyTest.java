@@ -18,6 +18,9 @@ class JsonLeniencyTest {
         {"properties":{"a":{}},"additionalProperties":false} | {"additionalProperties":false} | false | true
         {"properties":{"a":{}}} | {"properties":{"a":{"type":"string"}}} | false | false
         {"type":"number","connect.type":"bytes"} | {"type":"string","connect.type":"bytes"} | true | true
+        {"unevaluatedProperties":false} | {"properties":{"a":{"type":"string"}},"unevaluatedProperties":false} | true | true
+        {"properties":{"a":{}},"unevaluatedProperties":false} | {"unevaluatedProperties":false} | false | true
+        {"prefixItems":[{"type":"string"}],"unevaluatedItems":{"type":"null"}} | {"unevaluatedItems":{"type":"null"}} | false | false
         {"type":"number"} | {"type":"string","connect.type":"bytes"} | false | false
         {"type":"string","enum":["a","b"]} | {"anyOf":[{"type":"string"},{"type":"integer"}]} | true | true
         """)

@@ -193,6 +193,8 @@ class JsonSchemaProperties {
         }
         if (random.nextBoolean()) {
             schema.put("additionalProperties", random.nextBoolean());
+        } else if (random.nextInt(3) == 0) {
+            schema.put("unevaluatedProperties", false);
         }
     }
 
