@@ -4,6 +4,7 @@ import io.ottla.connect.definition.ConnectorKeys;
 import io.ottla.connect.pipeline.Converters;
 import io.ottla.connect.pipeline.RecordFailure;
 import io.ottla.connect.pipeline.Transforms;
+import io.ottla.connect.state.EarlyCommits;
 import io.ottla.connect.task.PluginTimer;
 import io.ottla.connect.task.RunControl;
 import io.ottla.connect.task.TaskMeter;
@@ -44,8 +45,7 @@ public final class SinkLoop {
     private final Consumer<byte[], byte[]> consumer;
     private final SinkPartitions partitions;
     private final SinkLag lags;
-    private long firstPutMs = Long.MAX_VALUE;
-    private long earlyCommitMs = Long.MIN_VALUE;
+    private final EarlyCommits earlyCommits = new EarlyCommits();
     private long putMs = PluginTimer.nowMs();
     private long delayMs = POLL_MS;
     private boolean arriving;
@@ -179,14 +179,10 @@ public final class SinkLoop {
             if (!partitions.hasFlushed()) {
                 control.await(context.takeDelayMs());
             }
-        } else if (control.isRetry() && !partitions.batch().isSuspected()) {
-            // The pauses grow, because a commit may cost a file.
-            long nowMs = PluginTimer.nowMs();
-            firstPutMs = Math.min(firstPutMs, nowMs);
-            if (nowMs >= earlyCommitMs && nowMs - firstPutMs < scope.worker().commitIntervalMs()) {
-                earlyCommitMs = nowMs + (nowMs - firstPutMs) / 4;
-                context.requestCommit();
-            }
+        } else if (control.isRetry()
+                && !partitions.batch().isSuspected()
+                && earlyCommits.afterPut(PluginTimer.nowMs(), scope.worker().commitIntervalMs())) {
+            context.requestCommit();
         }
     }
 
