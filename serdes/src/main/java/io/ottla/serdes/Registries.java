@@ -50,7 +50,10 @@ public final class Registries {
 
     private static URI uri(String address) {
         return RegistryConnection.address(address)
-                .orElseThrow(() -> new ConfigException(SerdeSettings.URL, address, "must be like http://host:8080"));
+                .orElseThrow(() -> new ConfigException(
+                        SerdeSettings.URL,
+                        address.replaceFirst("(?s)^(\\w+://)?.*@", "$1[hidden]@"),
+                        "must be like http://host:8080, with special characters of a password percent-encoded"));
     }
 
     private static URI withoutUser(URI uri) {

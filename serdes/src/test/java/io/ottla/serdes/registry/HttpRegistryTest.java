@@ -180,6 +180,8 @@ class HttpRegistryTest {
         assertThatThrownBy(() -> client(Map.of("schema.registry.url", "localhost")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("must be like http://host:8080");
+        assertThatThrownBy(() -> client(Map.of("schema.registry.url", "https://app:se^cret@host")))
+                .hasMessageContaining("https://[hidden]@host");
         assertThatThrownBy(() -> new SerdeSettings(Map.of(), false)).isInstanceOf(ConfigException.class);
     }
 
