@@ -1,13 +1,19 @@
 package io.ottla.integration.broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -82,6 +88,61 @@ class HttpRightsTest extends SecuredHttpNodes {
         soon().until(() ->
                 send(1, "alice", "GET " + instance + "/records", "").body().contains("aGVsbG8="));
         expect(204, "alice", "DELETE " + instance, "");
+    }
+
+    /** Python's urllib reads the body and leaves the closing message of TLS unread, so its kernel resets the connection. */
+    @Test
+    void aClientWithOneTlsConnectionPerReadMakesProgress() throws Exception {
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-single','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        String member = v3 + "/consumer-groups/a-single/members";
+        expect(
+                201,
+                "alice",
+                "POST " + member,
+                "{'member_name':'m','topics':['a-single'],'auto_offset_reset':'earliest'}");
+        for (int offset = 0; offset < 4; offset++) {
+            produce("alice", "a-single", RECORD);
+            String records = soon().until(() -> readAndReset(member + "/m/records"), text -> text.contains("hello"));
+            assertThat(records).containsOnlyOnce("\"offset\":").contains("\"offset\":" + offset);
+        }
+    }
+
+    private static String readAndReset(String path) throws IOException {
+        URI node = URI.create(cluster.httpUrl(1));
+        try (Socket raw = new Socket(node.getHost(), node.getPort())) {
+            raw.setSoLinger(true, 0);
+            Socket tls =
+                    client.sslContext().getSocketFactory().createSocket(raw, node.getHost(), node.getPort(), false);
+            String request =
+                    "GET %s?value_format=string HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\nConnection: close\r\n\r\n";
+            tls.getOutputStream()
+                    .write(request.formatted(path, node.getAuthority(), basic("alice:secret"))
+                            .getBytes(UTF_8));
+            StringBuilder text = new StringBuilder();
+            while (!text.toString().matches("(?s).*\r\n\r\n.*]}")) {
+                int next = tls.getInputStream().read();
+                assertThat(next).as("%s", text).isNotNegative();
+                text.append((char) next);
+            }
+            return text.toString();
+        }
+    }
+
+    @Test
+    void aMembersStreamEndsWhenItsGroupIsDenied() throws Exception {
+        String members = v3 + "/consumer-groups/a-denied/members";
+        expect(201, "alice", "POST " + members, "{'member_name':'m','topics':['a-orders']}");
+        HttpResponse<Stream<String>> stream = client.send(
+                request(1, members + "/m/records")
+                        .headers("Authorization", basic("alice:secret"), "Accept", "text/event-stream")
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+
+        expect(201, "admin", "POST " + v3 + "/acls", acl("GROUP", "a-denied").replace("ALLOW", "DENY"));
+
+        assertThat(CompletableFuture.supplyAsync(() -> stream.body().toList()).get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .anyMatch(line -> line.contains("40301"));
     }
 
     @Test

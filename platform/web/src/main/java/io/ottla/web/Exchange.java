@@ -3,6 +3,7 @@ package io.ottla.web;
 import akka.http.javadsl.model.AttributeKey;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpMethods;
+import akka.http.javadsl.model.HttpProtocols;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCode;
@@ -21,6 +22,10 @@ public final class Exchange {
     private final ConnectionWatch watch;
     private final Optional<Connection> connection;
     private final boolean head;
+
+    /** Whether the node closes the connection behind the response. */
+    private final boolean last;
+
     private final Delivery delivery;
     private volatile boolean tracked;
 
@@ -35,6 +40,10 @@ public final class Exchange {
                 .flatMap(remote ->
                         remote.getAddress().flatMap(host -> watch.find(new InetSocketAddress(host, remote.getPort()))));
         this.head = request.method().equals(HttpMethods.HEAD);
+        this.last = request.protocol().equals(HttpProtocols.HTTP_1_0)
+                || request.getHeader("connection")
+                        .filter(header -> header.value().equalsIgnoreCase("close"))
+                        .isPresent();
         this.delivery =
                 new Delivery(() -> connection.map(Connection::isClientGone).orElse(true));
         connection.ifPresentOrElse(open -> open.requested(delivery), delivery::lost);
@@ -161,7 +170,10 @@ public final class Exchange {
 
     /** No further request comes on the connection. */
     void requestsEnded(@Nullable Throwable failure) {
-        if (failure instanceof StreamTcpException) {
+        if (failure instanceof StreamTcpException && last) {
+            // A client that has read the whole response still leaves TLS's closing message unread.
+            delivery.lost();
+        } else if (failure instanceof StreamTcpException) {
             delivery.connectionReset();
         }
     }

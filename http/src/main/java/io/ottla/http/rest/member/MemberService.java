@@ -141,10 +141,10 @@ public final class MemberService implements AutoCloseable {
     /** Runs one step of a stream; empty if the member no longer runs on this node. */
     public <C extends GroupClient, T> CompletionStage<Optional<T>> readHere(
             Call call, MemberId id, Class<C> kind, Function<C, T> action) {
-        return members.<Optional<T>>execute(
-                        id,
-                        true,
-                        client -> CompletableFuture.completedFuture(Optional.of(action.apply(as(call, kind, client)))))
+        return members.<Optional<T>>execute(id, true, client -> {
+                    call.rights().requireStill(AclOperation.READ, AclResource.group(id.group()));
+                    return CompletableFuture.completedFuture(Optional.of(action.apply(as(call, kind, client))));
+                })
                 .exceptionallyCompose(failure -> isFenced(failure)
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(Futures.unwrap(failure)));
