@@ -72,7 +72,8 @@ final class IsrDecisions {
         if (refusal != Errors.NONE) {
             return refusal;
         }
-        if (addsStalled(partition, proposal)) {
+        List<Integer> isr = withoutStalled(partition, proposal);
+        if (isr.size() < proposal.isr().size() && Set.copyOf(isr).equals(Set.copyOf(partition.isr()))) {
             return Errors.INELIGIBLE_REPLICA;
         }
         Optional<PartitionChange> change = new PartitionDraft(
@@ -80,20 +81,23 @@ final class IsrDecisions {
                         partition,
                         defaults.of(image, topic.get().name()),
                         brokers)
-                .inSync(proposal.isr().stream().map(ReplicaState::brokerId).toList())
+                .inSync(isr)
                 .change();
         change.ifPresent(changes::add);
         // A hand-over or the end of a reassignment takes the leadership away from the one who proposed.
         return change.map(PartitionChange::newLeaderEpoch).orElse(false) ? Errors.NEW_LEADER_ELECTED : Errors.NONE;
     }
 
-    /** A replica whose reads hang may still fetch, and would be taken out again at once (safety rule M11). */
-    private boolean addsStalled(PartitionImage partition, IsrProposal proposal) {
+    /**
+     * A replica whose reads hang may still fetch, and would be taken out again at once (safety rule M11). In an idle partition its
+     * leader proposes it again and again, which must not keep the others out.
+     */
+    private List<Integer> withoutStalled(PartitionImage partition, IsrProposal proposal) {
         TopicPlace place = new TopicPlace(proposal.topicId(), proposal.partition());
         return proposal.isr().stream()
                 .map(ReplicaState::brokerId)
-                .anyMatch(
-                        id -> !partition.isr().contains(id) && defaults.stalls().isStalled(id, place));
+                .filter(id -> partition.isr().contains(id) || !defaults.stalls().isStalled(id, place))
+                .toList();
     }
 
     private static Errors refusal(PartitionImage partition, BrokerStates brokers, int leader, IsrProposal proposal) {

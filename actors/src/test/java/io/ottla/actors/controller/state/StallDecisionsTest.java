@@ -76,6 +76,17 @@ class StallDecisionsTest {
     }
 
     @Test
+    void aStalledReplicaOfAnIdlePartitionKeepsNoOtherOut() {
+        image = Clusters.fenced(image, 3);
+        report(Map.of(1, ALL_DISKS));
+        image = Clusters.unfenced(image, 3);
+
+        catchUp();
+
+        assertThat(partition(0).isr()).containsExactlyInAnyOrder(2, 3);
+    }
+
+    @Test
     void nothingMovesWhenMostBrokersAreStalled() {
         assertNothingMoves(Map.of(1, ALL_DISKS, 2, ALL_DISKS));
     }
