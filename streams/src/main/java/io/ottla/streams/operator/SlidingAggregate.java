@@ -2,6 +2,7 @@ package io.ottla.streams.operator;
 
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.apache.kafka.streams.kstream.SlidingWindows;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
@@ -41,8 +42,9 @@ public final class SlidingAggregate extends WindowAggregate {
         try (var found = windowStore().fetch(record.key(), Math.max(0, time - 2 * size), time + 1)) {
             found.forEachRemaining(row -> near.put(row.key, stamped(row.value)));
         }
+        ValueAndTimestamp<Object> later = laterRecords(record, near);
         if (time < size) {
-            addEarly(record, near, closeTime);
+            addEarly(record, near, later, closeTime);
             return;
         }
         long leftStart = time - size;
@@ -60,7 +62,7 @@ public final class SlidingAggregate extends WindowAggregate {
         if (left == null) {
             openLeft(record, previous, closeTime);
         }
-        openRight(record, near);
+        openRight(record, later);
     }
 
     private void addToContaining(
@@ -86,27 +88,36 @@ public final class SlidingAggregate extends WindowAggregate {
     }
     /** Records before the first full window share the window that starts at zero. */
     private void addEarly(
-            Record<Object, Object> record, NavigableMap<Long, ValueAndTimestamp<Object>> near, long closeTime) {
+            Record<Object, Object> record,
+            NavigableMap<Long, ValueAndTimestamp<Object>> near,
+            @Nullable ValueAndTimestamp<Object> later,
+            long closeTime) {
         var first = near.get(0L);
         addToContaining(record, near.subMap(0L, false, record.timestamp(), true), closeTime);
-        openRight(record, near);
+        openRight(record, later);
         if (first != null && first.timestamp() < record.timestamp()) {
             openRightOfPrevious(record, first, near, closeTime);
         }
         addTo(record, 0, first, closeTime);
     }
 
-    /** A record that arrives out of order gets a right window with the later records. */
-    private void openRight(Record<Object, Object> record, NavigableMap<Long, ValueAndTimestamp<Object>> near) {
-        long start = record.timestamp() + 1;
+    /** The aggregate of the later records of a record's right window. It is read again, since an aggregator may change its argument. */
+    private @Nullable ValueAndTimestamp<Object> laterRecords(
+            Record<Object, Object> record, NavigableMap<Long, ValueAndTimestamp<Object>> near) {
         var last = near.lastEntry();
-        if (last != null && last.getKey() < start && last.getValue().timestamp() >= start) {
-            put(
-                    record,
-                    new TimeWindow(start, start + size),
-                    last.getValue().value(),
-                    null,
-                    last.getValue().timestamp());
+        if (last == null
+                || last.getKey() > record.timestamp()
+                || last.getValue().timestamp() <= record.timestamp()) {
+            return null;
+        }
+        return Objects.requireNonNullElse(stamped(windowStore().fetch(record.key(), last.getKey())), last.getValue());
+    }
+
+    /** A record that arrives out of order gets a right window with the later records. */
+    private void openRight(Record<Object, Object> record, @Nullable ValueAndTimestamp<Object> later) {
+        long start = record.timestamp() + 1;
+        if (later != null) {
+            put(record, new TimeWindow(start, start + size), later.value(), null, later.timestamp());
         }
     }
 

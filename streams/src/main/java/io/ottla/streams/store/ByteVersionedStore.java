@@ -108,6 +108,12 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
     }
 
+    /** The timestamp of a key's newest version, which may be a deletion; -1 without one. */
+    long newestTime(Bytes key) {
+        KeyValue<byte[], byte[]> newest = versionAt(key, Long.MAX_VALUE);
+        return newest == null ? -1 : timeOf(newest.key);
+    }
+
     /** Returns the timestamp of the next version. */
     private long putLate(Bytes key, byte @Nullable [] value, long timestamp, KeyValue<byte[], byte[]> newest) {
         long validTo;

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.query.MultiVersionedKeyQuery;
 import org.apache.kafka.streams.query.PositionBound;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** The versioned store that processors see. It has no cache, because every version counts. */
 final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
         implements VersionedKeyValueStore<K, V> {
+    /** The header of a changelog record that repeats an earlier one. */
+    private static final String AGAIN = "ottla.again";
+
     TypedVersionedStore(VersionedBytesStore inner, StoreOptions options) {
         super(inner, options);
     }
@@ -36,7 +40,7 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
         long began = meters.start();
         long validTo = inner.put(raw, rawValue, timestamp);
         written(headers);
-        log(raw.get(), rawValue, timestamp, null);
+        logVersion(raw, rawValue, timestamp, validTo != PUT_RETURN_CODE_VALID_TO_UNDEFINED);
         meters.stop("put", began);
 
         return validTo;
@@ -49,10 +53,26 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
         long began = meters.start();
         byte[] old = inner.delete(raw, timestamp);
         written(headers);
-        log(raw.get(), null, timestamp, null);
+        logVersion(raw, null, timestamp, true);
         meters.stop("delete", began);
 
         return version(old);
+    }
+
+    /** Compaction keeps the last record of a key, so the newest version is logged again behind an older one. */
+    private void logVersion(Bytes key, byte @Nullable [] value, long timestamp, boolean mayBeOlder) {
+        log(key.get(), value, timestamp, null);
+        if (!mayBeOlder) {
+            return;
+        }
+        byte[] newest = inner.get(key);
+        long newestMs = newest != null
+                ? ValueFormat.TIMESTAMPED.timestamp(newest)
+                : inner instanceof ByteVersionedStore builtIn ? builtIn.newestTime(key) : timestamp;
+        if (newestMs > timestamp) {
+            Headers again = new RecordHeaders().add(AGAIN, new byte[0]);
+            log(key.get(), newest == null ? null : ValueFormat.TIMESTAMPED.value(newest), newestMs, again);
+        }
     }
 
     @Override

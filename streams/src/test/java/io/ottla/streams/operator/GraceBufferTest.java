@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.streams.task.RunningTask;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Joined;
 import org.apache.kafka.streams.kstream.KTable;
@@ -14,6 +16,8 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
@@ -49,6 +53,24 @@ class GraceBufferTest {
             task.pipe("in", "k", "due", 25);
             task.pipe("in", "k", "late", 21);
             assertThat(task.output()).containsExactly("k=first+null", "k=second+row", "k=due+row", "k=late+null");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"new, k=v+new", ", k=v+null"})
+    void theNewestRowOutlastsALateOneAndCompaction(String newest, String joined) {
+        List<ProducerRecord<byte[], byte[]>> changelog;
+        try (var task = join(0)) {
+            task.pipe("table", "k", "old", 10);
+            task.pipe("table", "k", newest, 20);
+            task.pipe("table", "k", "corrected", 10);
+            changelog = task.sentTo("-t-changelog");
+        }
+        folder = folder.resolve("elsewhere");
+        try (var task = join(0)) {
+            task.restore("t", changelog.subList(changelog.size() - 1, changelog.size()));
+            task.pipe("in", "k", "v", 30);
+            assertThat(task.output()).containsExactly(joined);
         }
     }
 

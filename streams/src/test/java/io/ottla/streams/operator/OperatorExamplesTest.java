@@ -1,5 +1,6 @@
 package io.ottla.streams.operator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.RunningTask;
@@ -7,12 +8,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.KGroupedStream;
 import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.SlidingWindows;
 import org.apache.kafka.streams.kstream.Suppressed;
@@ -64,6 +67,19 @@ class OperatorExamplesTest {
                 .windowedBy(SlidingWindows.ofTimeDifferenceWithNoGrace(TEN))
                 .reduce(String::concat));
         assertThat(run("in k a 20", "in k b 25")).containsExactly("[k@10/20]=a", "[k@21/31]=b", "[k@15/25]=ab");
+    }
+
+    @Test
+    void anAggregatorThatChangesItsArgumentPutsNoLateRecordIntoItsRightWindow() {
+        Serde<StringBuilder> texts = Serdes.serdeFrom(
+                (topic, text) -> text == null ? null : text.toString().getBytes(UTF_8),
+                (topic, bytes) -> bytes == null ? null : new StringBuilder(new String(bytes, UTF_8)));
+        print(grouped()
+                .windowedBy(SlidingWindows.ofTimeDifferenceAndGrace(TEN, TEN))
+                .aggregate(StringBuilder::new, (key, value, all) -> all.append(value), Materialized.with(null, texts))
+                .mapValues(StringBuilder::toString));
+        assertThat(run("in k a 25", "in k b 20"))
+                .containsExactly("[k@15/25]=a", "[k@15/25]=ab", "[k@10/20]=b", "[k@21/31]=a");
     }
 
     @Test

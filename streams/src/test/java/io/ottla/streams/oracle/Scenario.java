@@ -100,8 +100,8 @@ public final class Scenario {
                 for (String topic : new TreeSet<>(driver.producedTopicNames())) {
                     Deserializer<String> reader =
                             topic.equals("out") ? Serdes.String().deserializer() : hex;
-                    driver.createOutputTopic(topic, reader, reader)
-                            .readRecordsToList()
+                    driver.createOutputTopic(topic, reader, reader).readRecordsToList().stream()
+                            .filter(record -> !isLoggedAgain(record.headers()))
                             .forEach(record -> seen.add(describe(topic, record)));
                 }
             }
@@ -114,6 +114,11 @@ public final class Scenario {
             });
         }
         return String.join("\n", seen);
+    }
+
+    /** Only Ottla logs the newest version of a key again behind a late one. */
+    static boolean isLoggedAgain(Headers headers) {
+        return headers.lastHeader("ottla.again") != null;
     }
 
     /**

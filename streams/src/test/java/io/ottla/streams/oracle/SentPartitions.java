@@ -66,6 +66,9 @@ final class SentPartitions {
 
     /** The producer hashes the key of a record without a partition. Without a key too, any partition will do: -1. */
     private void note(ProducerRecord<?, ?> record) {
+        if (Scenario.isLoggedAgain(record.headers())) {
+            return;
+        }
         int hashed = record.key() instanceof byte[] key ? Utils.toPositive(Utils.murmur2(key)) % PARTITIONS : -1;
         byTopic.computeIfAbsent(record.topic(), topic -> new ArrayList<>())
                 .add(record.partition() == null ? hashed : record.partition());
