@@ -19,8 +19,10 @@ import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
+import org.apache.avro.specific.SpecificRecordBase;
 import org.apache.avro.util.ClassSecurityValidator;
 import org.apache.kafka.common.errors.SerializationException;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.junit.jupiter.api.Test;
 
 class AvroSerdeTest {
@@ -162,6 +164,52 @@ class AvroSerdeTest {
     public static final class Point {
         int x;
         int y;
+    }
+
+    /** As Avro's compiler writes it, for a later version of its schema. */
+    public static final class Paid extends SpecificRecordBase {
+        public static final Schema SCHEMA$ =
+                fields().name("cents").type().intType().intDefault(5).endRecord();
+
+        private Object cents;
+
+        private static SchemaBuilder.FieldAssembler<Schema> fields() {
+            return SchemaBuilder.record("Paid")
+                    .namespace(AvroSerdeTest.class.getName() + "$")
+                    .fields();
+        }
+
+        @Override
+        public Schema getSchema() {
+            return SCHEMA$;
+        }
+
+        @Override
+        public Object get(int field) {
+            return cents;
+        }
+
+        @Override
+        public void put(int field, Object value) {
+            cents = value;
+        }
+    }
+
+    @Test
+    void readsTheEventsOfAUnionIntoTheirGeneratedClasses() {
+        ClassSecurityValidator.setGlobal(ClassSecurityValidator.composite(
+                ClassSecurityValidator.DEFAULT,
+                ClassSecurityValidator.builder().add(Paid.class).build()));
+        Schema events = Schema.createUnion(ORDER, Paid.fields().endRecord());
+        registry.register("t-value", SchemaText.of(SchemaKind.AVRO, events.toString()), false);
+        Deserializer<Object> reader =
+                serde(Map.of("specific.avro.reader", "true")).deserializer();
+
+        assertThat(reader.deserialize("t", new byte[] {0, 0, 0, 0, 1, 2}))
+                .isInstanceOfSatisfying(
+                        Paid.class, paid -> assertThat(paid.get(0)).isEqualTo(5));
+        assertThat(reader.deserialize("t", new byte[] {0, 0, 0, 0, 1, 0, 2, 'a', 6}))
+                .hasToString(order("a", 3).toString());
     }
 
     @Test
