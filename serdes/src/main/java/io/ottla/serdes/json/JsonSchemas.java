@@ -12,6 +12,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.LruCache;
+import io.ottla.schemas.json.ReferenceNames;
 import io.ottla.serdes.SchemaSources;
 import io.ottla.serdes.registry.RegistryClient;
 import io.ottla.serdes.registry.SchemaText;
@@ -55,7 +56,9 @@ final class JsonSchemas {
     }
 
     private static Schema validator(String schema, Map<String, String> references) {
-        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7, builder -> builder.schemas(references))
+        return SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_7,
+                        builder -> builder.schemas(address -> ReferenceNames.textAt(address, references)))
                 .getSchema(schema);
     }
 

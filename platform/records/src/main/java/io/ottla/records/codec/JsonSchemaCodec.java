@@ -7,6 +7,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.json.ReferenceNames;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,7 +32,8 @@ public final class JsonSchemaCodec implements DataCodec {
         try {
             this.schema = SchemaRegistry.withDefaultDialect(
                             SpecificationVersion.DRAFT_7,
-                            builder -> builder.schemas(texts).schemaRegistryConfig(BoundedCheck.CONFIG))
+                            builder -> builder.schemas(address -> ReferenceNames.textAt(address, texts))
+                                    .schemaRegistryConfig(BoundedCheck.CONFIG))
                     .getSchema(text);
         } catch (RuntimeException e) {
             throw new InvalidSchema(String.valueOf(e.getMessage()));

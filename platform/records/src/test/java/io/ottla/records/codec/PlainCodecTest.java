@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -74,6 +75,18 @@ class PlainCodecTest {
                 .isEqualTo("{\"day\":\"1970-01-01\",\"item\":{\"price\":1}}");
         assertThatThrownBy(() -> write(codec, "{'item':{'price':'19.99'}}", null))
                 .hasMessageContaining("/item/price");
+    }
+
+    @Test
+    void jsonSchemaFindsAReferenceBelowAnAbsoluteId() {
+        PlainCodec codec = PlainCodec.of(
+                SchemaType.JSON,
+                "{\"$id\":\"https://shop.example/order.json\",\"properties\":{\"total\":{\"$ref\":\"money.json\"}}}",
+                List.of(new NamedSchema("money.json", "{\"type\":\"number\"}")),
+                false);
+
+        assertThat(write(codec, "{'total':5}", null)).asString(UTF_8).isEqualTo("{\"total\":5}");
+        assertThatThrownBy(() -> write(codec, "{'total':'5'}", null)).hasMessageContaining("/total");
     }
 
     private static byte[] write(PlainCodec codec, String data, String message) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.SchemaIncompatibilityType;
@@ -103,9 +104,20 @@ final class AvroResolution {
         count(reader.getFields().size());
         for (int index = 0; index < reader.getFields().size() && all.size() < MAX_PROBLEMS; index++) {
             Schema.Field field = reader.getFields().get(index);
-            Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
-            if (written != null) {
-                all.addAll(within("/fields/" + index + "/type", field.schema(), written.schema()));
+            List<Schema.Field> written = Stream.concat(Stream.of(field.name()), field.aliases().stream())
+                    .distinct()
+                    .flatMap(name -> Stream.ofNullable(writer.getField(name)))
+                    .toList();
+            if (written.size() > 1) {
+                all.add(problem(
+                        SchemaIncompatibilityType.NAME_MISMATCH,
+                        "/fields/" + index,
+                        "the name and the aliases of " + field.name() + " match several written fields"));
+            } else if (written.size() == 1) {
+                all.addAll(within(
+                        "/fields/" + index + "/type",
+                        field.schema(),
+                        written.get(0).schema()));
             } else if (!field.hasDefaultValue()) {
                 all.add(problem(
                         SchemaIncompatibilityType.READER_FIELD_MISSING_DEFAULT_VALUE,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
+import org.apache.avro.SchemaBuilder;
 import org.apache.avro.SchemaCompatibility;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,27 @@ class AvroResolutionTest {
             compatible += ours.isEmpty() ? 1 : 0;
         }
         assertThat(compatible).isBetween(1_000, 4_000);
+    }
+
+    @Test
+    void anAliasThatMatchesASecondFieldIsAProblem() {
+        Schema both = SchemaBuilder.record("R")
+                .fields()
+                .requiredInt("full")
+                .requiredInt("name")
+                .endRecord();
+        Schema reader = SchemaBuilder.record("R")
+                .fields()
+                .name("full")
+                .aliases("name")
+                .type()
+                .intType()
+                .noDefault()
+                .endRecord();
+
+        assertThat(new AvroResolution().problems(reader, both))
+                .singleElement()
+                .matches(problem -> problem.message().contains("full match several"));
     }
 
     @Test

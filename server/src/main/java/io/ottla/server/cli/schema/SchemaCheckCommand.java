@@ -1,6 +1,7 @@
 package io.ottla.server.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
@@ -46,7 +47,21 @@ final class SchemaCheckCommand implements Callable<Integer> {
                 source.request(console.in()));
         boolean compatible = verdict.path("is_compatible").asBoolean();
         output.print(console.out(), verdict, out -> print(out, compatible, verdict));
+        if (compatible && version.isEmpty() && isNew()) {
+            console.err()
+                    .println(
+                            "warning: the subject has no version, so nothing was compared; '--version latest' fails then");
+        }
         return compatible ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private boolean isNew() {
+        try {
+            return registry.get("/subjects/" + source.subjectPart() + "/versions")
+                    .isEmpty();
+        } catch (CommandFailure failure) {
+            return String.valueOf(failure.getMessage()).contains("(40401)");
+        }
     }
 
     private static void print(PrintStream out, boolean compatible, JsonNode verdict) {
