@@ -8,6 +8,7 @@ import org.apache.kafka.streams.StreamsConfig;
 public final class ClientDefaults {
     private static final int BATCH_BYTES = 64 << 10;
     private static final int LINGER_MS = 10;
+    private static final int ADMIN_WAKES_MS = 10_000;
 
     /** The system sizes the socket buffer. A poll that does not wait reads one buffer, so a small one starves a busy thread. */
     private static final int AUTO_TUNED = -1;
@@ -25,6 +26,13 @@ public final class ClientDefaults {
         if (!given.containsKey("linger.ms") && !given.containsKey("producer.linger.ms")) {
             settings.put("linger.ms", LINGER_MS);
         }
+        return settings;
+    }
+
+    /** An idle admin client notices that a request has timed out only when something wakes it, such as a refresh of its metadata. */
+    static Map<String, Object> admin(StreamsConfig config, String clientId) {
+        Map<String, Object> settings = config.getAdminConfigs(clientId);
+        settings.putIfAbsent("metadata.max.age.ms", ADMIN_WAKES_MS);
         return settings;
     }
 

@@ -56,7 +56,8 @@ public final class Instance implements AutoCloseable {
         clientId = given.isEmpty() ? settings.applicationId() + "-" + processId : given;
         List<MetricsReporter> reporters = config.getConfiguredInstances(
                 StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG, MetricsReporter.class, Map.of("client.id", clientId));
-        brokers = new Brokers(clients.getAdmin(config.getAdminConfigs(clientId + "-admin")), settings.applicationId());
+        brokers = new Brokers(
+                clients.getAdmin(ClientDefaults.admin(config, clientId + "-admin")), settings.applicationId());
         MetricConfig sampling = new MetricConfig()
                 .samples(config.getInt(StreamsConfig.METRICS_NUM_SAMPLES_CONFIG))
                 .timeWindow(config.getLong(StreamsConfig.METRICS_SAMPLE_WINDOW_MS_CONFIG), TimeUnit.MILLISECONDS)
