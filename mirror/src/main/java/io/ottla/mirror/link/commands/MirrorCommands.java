@@ -43,6 +43,10 @@ final class MirrorCommands {
     private final LinkAdmin target;
     private final Link link;
     private final boolean all;
+
+    /** The link's topics when the command began. It does not act on a mirror that the keeper creates meanwhile. */
+    private final List<String> known;
+
     private final Map<String, MirrorTopic> mirrors;
     private final Map<String, TopicResult> results = new TreeMap<>();
 
@@ -52,8 +56,8 @@ final class MirrorCommands {
         this.link = link;
         target = links.target();
         all = choice.isAll();
-        mirrors = target.mirrors(
-                target.topicsOf(link.name()).stream().filter(choice::includes).toList());
+        known = target.topicsOf(link.name());
+        mirrors = target.mirrors(known.stream().filter(choice::includes).toList());
         mirrors.values()
                 .removeIf(topic -> choice.names().isEmpty() && !topic.isLinked() && !topic.is(MirrorState.CLOSING));
         for (String name : choice.names()) {
@@ -212,9 +216,13 @@ final class MirrorCommands {
         try (SourceCluster cluster = links.connect(link, timeout)) {
             LinkAdmin source = cluster.checked(link.sourceId());
             Set<String> behind = new TreeSet<>(new TopicSync(link, source, target).selected());
-            behind.removeAll(target.topicsOf(link.name()));
+            known.forEach(behind::remove);
             behind.removeAll(Notes.FAILED_OVER.read(link).keySet());
-            Set<String> taken = behind.isEmpty() ? Set.of() : target.topicNames();
+            Set<String> taken = new TreeSet<>();
+            if (!behind.isEmpty()) {
+                taken.addAll(target.topicNames());
+                target.topicsOf(link.name()).forEach(taken::remove);
+            }
             if (!Collections.disjoint(behind, taken)) {
                 // This cluster has the originals of these.
                 behind.removeAll(source.mirroredFrom(target.clusterId()));
