@@ -82,8 +82,12 @@ final class ControlPlane implements AutoCloseable {
         call("PATCH", path, Json.of(body));
     }
 
+    /** The object may be gone already: the API server itself removes a pod that no machine runs. */
     void delete(String path) {
-        call("DELETE", path, "");
+        HttpResponse<String> response = send("DELETE", path, "");
+        if (response.statusCode() >= 300 && response.statusCode() != 404) {
+            throw new AssertionError("DELETE " + path + " answered " + response.body());
+        }
     }
 
     @Override
