@@ -128,8 +128,12 @@ final class NodeHost implements WorkerHost {
 
     @Override
     public CompletionStage<List<AlterTiers.Result>> ask(List<TierChange> changes) {
+        return ask(changes, CONTROLLER_TIMEOUT);
+    }
+
+    CompletionStage<List<AlterTiers.Result>> ask(List<TierChange> changes, Duration timeout) {
         long brokerEpoch = image().node(nodeId()).map(BrokerImage::epoch).orElse(-1L);
-        return node.controller().alterTiers(nodeId(), brokerEpoch, changes, CONTROLLER_TIMEOUT);
+        return node.controller().alterTiers(nodeId(), brokerEpoch, changes, timeout);
     }
 
     /** The same node, for readers. */

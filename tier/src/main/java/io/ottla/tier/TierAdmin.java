@@ -11,6 +11,7 @@ import io.ottla.tier.store.StoreTraffic;
 import io.ottla.tier.work.Lane;
 import io.ottla.tier.work.WorkStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /** What operators see of a node's tiered storage, and what they do with it. No method blocks. A stage that fails names the cause. */
 public final class TierAdmin {
+    private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(30);
+
     private final TierNode node;
 
     TierAdmin(TierNode node) {
@@ -81,8 +84,8 @@ public final class TierAdmin {
         return node.failedRebuilds.sum();
     }
 
-    /** Asks the controller for a change. */
+    /** Asks the controller for a change. Nothing repeats an operator's request, so it waits longer than a leader's. */
     public CompletionStage<AlterTiers.Result> ask(TierChange change) {
-        return node.host.ask(List.of(change)).thenApply(results -> results.get(0));
+        return node.host.ask(List.of(change), CONTROLLER_TIMEOUT).thenApply(results -> results.get(0));
     }
 }
