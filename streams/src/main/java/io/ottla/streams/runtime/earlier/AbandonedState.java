@@ -5,13 +5,13 @@ import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.task.OffsetMetadata;
+import io.ottla.streams.topology.TopicNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -22,14 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Notices that this version would leave state of the previous run behind: a store or a repartition was renamed, or a changelog is gone. */
 public record AbandonedState(Instance app, LocalState state) {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedState.class);
-    private static final Pattern REPARTITION =
-            Pattern.compile("(?i).*(-repartition|-subscription-(registration|response)(-[0-9]+)?-topic)");
-
-    /** Whether a topic has the name of a repartition topic. Those of a foreign-key join count too. */
-    public static boolean isRepartition(String applicationId, String topic) {
-        return topic.startsWith(applicationId + "-")
-                && REPARTITION.matcher(topic).matches();
-    }
 
     /** Describes a renamed store, or a renamed repartition topic with unread records. */
     public Optional<String> find(Set<String> missing, Set<String> allTopics) {
@@ -39,7 +31,8 @@ public record AbandonedState(Instance app, LocalState state) {
     private Optional<String> renamedRepartition(Set<String> missing, Set<String> allTopics) {
         Set<String> used = app.plan().repartitionTopics().keySet();
         Set<String> unused = allTopics.stream()
-                .filter(topic -> isRepartition(app.settings().applicationId(), topic) && !used.contains(topic))
+                .filter(topic ->
+                        TopicNames.isRepartition(app.settings().applicationId(), topic) && !used.contains(topic))
                 .collect(Collectors.toSet());
         if (unused.isEmpty()
                 || Collections.disjoint(missing, used)

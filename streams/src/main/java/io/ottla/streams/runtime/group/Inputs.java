@@ -1,7 +1,7 @@
 package io.ottla.streams.runtime.group;
 
-import io.ottla.streams.runtime.earlier.AbandonedState;
 import io.ottla.streams.topology.Subtopology;
+import io.ottla.streams.topology.TopicNames;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +54,7 @@ record Inputs(String text) {
 
     private Set<String> repartitions(String applicationId) {
         return topics().stream()
-                .filter(topic -> AbandonedState.isRepartition(applicationId, topic))
+                .filter(topic -> TopicNames.isRepartition(applicationId, topic))
                 .collect(Collectors.toSet());
     }
 
