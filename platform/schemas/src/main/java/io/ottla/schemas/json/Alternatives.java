@@ -32,11 +32,11 @@ final class Alternatives {
     /** Two choices that would multiply to more stay apart. */
     private static final int LARGEST_PRODUCT = 64;
 
-    private final VisitedPairs progress;
+    private final ComparisonProgress progress;
     private final IdentityHashMap<JsonNode, List<SchemaView>> known = new IdentityHashMap<>();
     private int depth;
 
-    Alternatives(VisitedPairs progress) {
+    Alternatives(ComparisonProgress progress) {
         this.progress = progress;
     }
 

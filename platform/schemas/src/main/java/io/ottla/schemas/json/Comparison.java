@@ -13,19 +13,19 @@ import java.util.function.Supplier;
  * <p>One comparison on one thread. Its cost is bounded: nested choices multiply, and schemas come from outside.
  */
 final class Comparison {
-    private final VisitedPairs progress;
+    private final ComparisonProgress progress;
     private final Alternatives alternatives;
     private final boolean lenient;
     private final List<Incompatibility> problems = new ArrayList<>();
 
-    private Comparison(VisitedPairs progress, Alternatives alternatives, boolean lenient) {
+    private Comparison(ComparisonProgress progress, Alternatives alternatives, boolean lenient) {
         this.alternatives = alternatives;
         this.lenient = lenient;
         this.progress = progress;
     }
 
     static List<Incompatibility> whyItCannotRead(SchemaView reader, SchemaView writer, boolean lenient) {
-        VisitedPairs progress = new VisitedPairs();
+        ComparisonProgress progress = new ComparisonProgress();
         Comparison comparison = new Comparison(progress, new Alternatives(progress), lenient);
         comparison.compare(reader, writer, "#");
         if (progress.isExhausted()) {

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The schema pairs that one comparison is currently visiting. Recursive schemas return to the same nodes, so nodes are
- * tracked by identity. A pair that is already being compared is assumed to be compatible.
+ * How far one comparison has come: the pairs of schemas that it is visiting, its cost, and what it has looked up. Recursive schemas return
+ * to the same nodes, so nodes are tracked by identity. A pair that is already being compared is assumed to be compatible.
  */
-final class VisitedPairs {
+final class ComparisonProgress {
     private static final int STEPS_LIMIT = 50_000;
     private static final int DEPTH_LIMIT = 400;
 
