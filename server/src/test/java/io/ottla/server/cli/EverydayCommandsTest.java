@@ -160,6 +160,8 @@ class EverydayCommandsTest {
         assertThat(schema(0, "show --id 1").out()).isEqualTo(SCHEMA + "\n");
 
         assertThat(schema(0, "check orders-value " + one).out()).isEqualTo("compatible\n");
+        assertThat(schema(0, "check orders-value " + one).err()).isEmpty();
+        assertThat(schema(0, "check order-value " + bad).err()).contains("nothing was compared");
         assertThat(schema(1, "check orders-value " + bad).out())
                 .startsWith("incompatible\n")
                 .contains("/fields/0");

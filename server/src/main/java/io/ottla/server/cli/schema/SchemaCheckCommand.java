@@ -1,6 +1,7 @@
 package io.ottla.server.cli.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.serdes.registry.RegistryException;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.server.cli.output.Console;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Option;
 /** {@code ottla schema check SUBJECT FILE}. */
 @Command(name = "check", description = "Check a schema's compatibility with a subject; exit code 1 if incompatible.")
 final class SchemaCheckCommand implements Callable<Integer> {
+    private static final int SUBJECT_NOT_FOUND = 40401;
+
     private final Console console;
 
     @Mixin
@@ -60,7 +63,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
             return registry.get("/subjects/" + source.subjectPart() + "/versions")
                     .isEmpty();
         } catch (CommandFailure failure) {
-            return String.valueOf(failure.getMessage()).contains("(40401)");
+            return failure.getCause() instanceof RegistryException refusal && refusal.errorCode() == SUBJECT_NOT_FOUND;
         }
     }
 
