@@ -24,7 +24,7 @@ public final class RestartSafety {
 
     /**
      * The partitions that have too few in-sync replicas without a broker. A partition that needs all of its replicas does not
-     * count while all are in sync: waiting would not help it.
+     * count while all are in sync and no live broker is getting a copy: waiting would not help it.
      *
      * @param minInSync the {@code min.insync.replicas} of a topic
      */
@@ -32,10 +32,15 @@ public final class RestartSafety {
         return matching(
                 image,
                 (topic, partition) -> partition.isr().contains(broker)
-                        && partition.isr().size()
-                                < partition.replicas().size()
-                                        - partition.addingReplicas().size()
-                        && partition.isr().size() <= partition.minInSync(minInSync.applyAsInt(topic)));
+                        && partition.isr().size() <= partition.minInSync(minInSync.applyAsInt(topic))
+                        && awaitsReplica(image, partition));
+    }
+
+    private static boolean awaitsReplica(MetadataImage image, PartitionImage partition) {
+        return partition.replicas().stream()
+                .filter(replica -> !partition.isr().contains(replica))
+                .anyMatch(replica -> !partition.addingReplicas().contains(replica)
+                        || image.liveBroker(replica).isPresent());
     }
 
     /** Whether the journal loses its majority without a broker, because another voter is down, stuck or shutting down. */

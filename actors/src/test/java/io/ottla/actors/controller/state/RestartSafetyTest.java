@@ -2,11 +2,17 @@ package io.ottla.actors.controller.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.controller.Controller.PartitionName;
+import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.controller.state.partition.PartitionRules;
+import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.RestartSafety;
 import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class RestartSafetyTest {
@@ -43,6 +49,26 @@ class RestartSafetyTest {
     void brokersThatAreNotVotersDoNotCount() {
         assertThat(mustWait(Clusters.fenced(healthy, 4, 5), THREE)).isFalse();
         assertThat(mustWait(Clusters.fenced(healthy, 4, 5), List.of(3, 4, 5))).isFalse();
+    }
+
+    @Test
+    void theOnlyReplicaWaitsForCopiesThatAMoveIsMakingOnLiveBrokers() {
+        MetadataImage alone = Clusters.with(healthy, "orders", 1, List.of(List.of(1)));
+        Reassignment toThree = new Reassignment(new PartitionName("orders", 0), Optional.of(THREE));
+        MetadataImage moving = MetadataReplay.replay(
+                alone,
+                new ReassignmentDecisions(PartitionRules.DEFAULT, new BrokerLoads())
+                        .reassign(alone, toThree, true)
+                        .events());
+
+        assertThat(dependingOnFirst(alone)).isEmpty();
+        assertThat(dependingOnFirst(moving)).containsExactly(new TopicPartition("orders", 0));
+        assertThat(dependingOnFirst(Clusters.fenced(moving, 2, 3))).isEmpty();
+        assertThat(dependingOnFirst(Clusters.inSync(moving, "orders", 1, 2, 3))).isEmpty();
+    }
+
+    private static List<TopicPartition> dependingOnFirst(MetadataImage image) {
+        return RestartSafety.dependingOn(image, 1, topic -> 2);
     }
 
     private static boolean mustWait(MetadataImage image, List<Integer> voters) {
