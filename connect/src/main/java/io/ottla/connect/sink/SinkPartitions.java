@@ -22,6 +22,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.RetriableException;
@@ -43,7 +44,9 @@ final class SinkPartitions implements ConsumerRebalanceListener {
     private final SinkContext context;
     private final SinkErrors errors;
     private final Consumer<byte[], byte[]> consumer;
-    private @Nullable RuntimeException rebalanceFailure;
+    /** From a callback of the consumer; the next poll throws it. */
+    private @Nullable RuntimeException failure;
+
     private boolean joined;
     private boolean member;
     private boolean hasFlushed;
@@ -75,8 +78,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         applyRequests();
         boolean joinedBefore = joined;
         ConsumerRecords<byte[], byte[]> records = consumer.poll(timeout);
-        if (rebalanceFailure != null) {
-            throw rebalanceFailure;
+        if (failure != null) {
+            throw failure;
         }
         if (joined && !joinedBefore) {
             new SubscriptionCheck(scope, consumer).rebalanceIfAPartitionIsUnread();
@@ -240,6 +243,10 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         if (error != null) {
             log.warn("task {}: the offset commit failed: {}", scope.spec(), error.toString());
         }
+        if (error instanceof AuthorizationException denied) {
+            // The consumer would go on reading without the right on its group.
+            failure = requireNonNullElse(failure, denied);
+        }
     }
 
     private void close(Set<TopicPartition> partitions) {
@@ -301,8 +308,8 @@ final class SinkPartitions implements ConsumerRebalanceListener {
         try {
             action.run();
         } catch (Exception e) {
-            rebalanceFailure = requireNonNullElse(
-                    rebalanceFailure, e instanceof RuntimeException unchecked ? unchecked : new ConnectException(e));
+            failure = requireNonNullElse(
+                    failure, e instanceof RuntimeException unchecked ? unchecked : new ConnectException(e));
         }
     }
 

@@ -73,6 +73,10 @@ class OwnedConnectorsTest {
         grant("READ", "TOPIC", "orders");
 
         awaitText("sink/offsets", "\"kafka_offset\":1");
+
+        addAcl("DENY", "READ", "GROUP", "connect-sink");
+        call("admin", "POST " + v3 + "/topics/orders/records", "{'value':{'type':'STRING','data':'y'}}", "\"offset\"");
+        awaitText("sink/status", "\"trace\":\"org.apache.kafka.common.errors.GroupAuthorizationException");
     }
 
     @Test
@@ -125,8 +129,12 @@ class OwnedConnectorsTest {
     }
 
     private static void grant(String operation, String type, String name) {
-        String acl = "{'principal':'User:dave','host':'*','permission':'ALLOW','pattern_type':'LITERAL',"
-                + "'operation':'%s','resource_type':'%s','resource_name':'%s'}".formatted(operation, type, name);
+        addAcl("ALLOW", operation, type, name);
+    }
+
+    private static void addAcl(String permission, String operation, String type, String name) {
+        String acl = "{'principal':'User:dave','host':'*','pattern_type':'LITERAL','permission':'" + permission
+                + "','operation':'%s','resource_type':'%s','resource_name':'%s'}".formatted(operation, type, name);
         call("admin", "POST " + v3 + "/acls", acl, "");
     }
 
