@@ -44,7 +44,7 @@ enum Loads {
     }
 
     private static Workload.Traffic traffic(Stage stage, boolean transactional) {
-        return new Workload.Traffic(stage.bootstrap(), RECORDS_PER_SECOND, transactional);
+        return new Workload.Traffic(stage.bootstrap(), RECORDS_PER_SECOND, transactional, stage.loadsAtOnce());
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class SequencedWriter {
     /** What is noted of each message stays in memory to the end of the test, however long its faults take. */
     private static final int MESSAGES_PER_TICK = Form.of(150, 40);
 
-    private static final int TICK_MS = Form.of(100, 20);
+    static final int TICK_MS = Form.of(100, 20);
     /** Messages a second, unless a test asks for another rate. */
     static final int USUAL_RATE = MESSAGES_PER_TICK * 1_000 / TICK_MS;
 
@@ -58,8 +58,8 @@ public final class SequencedWriter {
     private volatile boolean stopping;
 
     private SequencedWriter(
-            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history, int rate) {
-        this.messagesPerTick = Math.max(1, rate * TICK_MS / 1_000);
+            Workload.Traffic traffic, String name, List<TopicPartition> partitions, HistoryRecorder history) {
+        this.messagesPerTick = Math.max(1, traffic.rate() * traffic.tickMs() / 1_000);
         this.name = name;
         this.history = history;
         this.partitions = partitions;
@@ -68,21 +68,15 @@ public final class SequencedWriter {
                         partition -> partition, partition -> new Semaphore(IN_FLIGHT_MAX)));
         this.acknowledged = partitions.stream()
                 .collect(Collectors.toUnmodifiableMap(partition -> partition, partition -> new AtomicLong()));
-        this.producer = JavaClients.producer(bootstrap, SETTINGS);
+        this.producer = JavaClients.producer(traffic.bootstrap(), SETTINGS);
         this.thread = new Thread(this::run, "writer-" + name);
-    }
-
-    /** Starts it. */
-    public static SequencedWriter start(
-            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history) {
-        return start(bootstrap, name, partitions, history, USUAL_RATE);
     }
 
     /** Starts one that sends at most so many messages a second. */
     static SequencedWriter start(
-            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history, int rate) {
-        SequencedWriter writer = new SequencedWriter(bootstrap, name, partitions, history, rate);
-        writer.ticks.scheduleAtFixedRate(writer::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+            Workload.Traffic traffic, String name, List<TopicPartition> partitions, HistoryRecorder history) {
+        SequencedWriter writer = new SequencedWriter(traffic, name, partitions, history);
+        writer.ticks.scheduleAtFixedRate(writer::tick, 0, traffic.tickMs(), TimeUnit.MILLISECONDS);
         writer.thread.start();
         return writer;
     }

@@ -37,7 +37,7 @@ final class SteadyWriter {
     }
 
     private SteadyWriter(Workload.Traffic traffic, Source source) {
-        this.recordsPerTick = traffic.rate() * TICK_MS / 1_000;
+        this.recordsPerTick = traffic.rate() * tickMs(traffic) / 1_000;
         this.producer = JavaClients.producer(
                 traffic.bootstrap(),
                 Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 300_000, "reconnect.backoff.max.ms", 200));
@@ -51,8 +51,12 @@ final class SteadyWriter {
             JavaClients.get(admin.createTopics(List.of(wanted)).all());
         }
         SteadyWriter writer = new SteadyWriter(traffic, source);
-        writer.ticks.scheduleWithFixedDelay(writer::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+        writer.ticks.scheduleWithFixedDelay(writer::tick, 0, tickMs(traffic), TimeUnit.MILLISECONDS);
         return writer;
+    }
+
+    private static int tickMs(Workload.Traffic traffic) {
+        return TICK_MS * traffic.sharedBy();
     }
 
     private void tick() {

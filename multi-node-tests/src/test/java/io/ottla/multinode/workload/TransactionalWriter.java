@@ -1,6 +1,5 @@
 package io.ottla.multinode.workload;
 
-import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.history.Event;
 import io.ottla.multinode.history.HistoryRecorder;
@@ -31,7 +30,6 @@ import org.apache.kafka.common.errors.TimeoutException;
 public final class TransactionalWriter {
     private static final int MESSAGE_BYTES = 200;
     private static final int EVERY_NTH_IS_ABORTED = 5;
-    private static final long PAUSE_MS = Form.of(100, 20);
     private static final Map<String, Object> SETTINGS = Map.of(
             "linger.ms", 0,
             "request.timeout.ms", 3_000,
@@ -40,6 +38,7 @@ public final class TransactionalWriter {
             "reconnect.backoff.max.ms", 200);
 
     private final String bootstrap;
+    private final long pauseMs;
     private final String name;
     private final List<TopicPartition> partitions;
     private final HistoryRecorder history;
@@ -49,8 +48,9 @@ public final class TransactionalWriter {
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
     private TransactionalWriter(
-            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history) {
-        this.bootstrap = bootstrap;
+            Workload.Traffic traffic, String name, List<TopicPartition> partitions, HistoryRecorder history) {
+        this.bootstrap = traffic.bootstrap();
+        this.pauseMs = traffic.tickMs();
         this.name = name;
         this.partitions = partitions;
         this.history = history;
@@ -59,8 +59,8 @@ public final class TransactionalWriter {
 
     /** Starts it. */
     public static TransactionalWriter start(
-            String bootstrap, String name, List<TopicPartition> partitions, HistoryRecorder history) {
-        TransactionalWriter writer = new TransactionalWriter(bootstrap, name, partitions, history);
+            Workload.Traffic traffic, String name, List<TopicPartition> partitions, HistoryRecorder history) {
+        TransactionalWriter writer = new TransactionalWriter(traffic, name, partitions, history);
         writer.thread.start();
         return writer;
     }
@@ -115,7 +115,7 @@ public final class TransactionalWriter {
         try {
             do {
                 transact(producer, number++);
-            } while (!stopping.await(PAUSE_MS, TimeUnit.MILLISECONDS));
+            } while (!stopping.await(pauseMs, TimeUnit.MILLISECONDS));
         } catch (KafkaException unclear) {
             // Told by the successor's beginning.
         } finally {

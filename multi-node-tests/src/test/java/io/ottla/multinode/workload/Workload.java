@@ -49,11 +49,16 @@ public final class Workload implements Load {
      * @param bootstrap their {@code bootstrap.servers}
      * @param rate the most records a second of each idempotent writer; every record stays in memory until the end
      * @param transactional whether one writer uses transactions
+     * @param sharedBy how many loads run at once; the writers pause so many times as long between their requests
      */
-    public record Traffic(String bootstrap, int rate, boolean transactional) {
-        /** With transactions. */
+    public record Traffic(String bootstrap, int rate, boolean transactional, int sharedBy) {
+        /** With transactions, and for a load that runs alone. */
         public Traffic(String bootstrap, int rate) {
-            this(bootstrap, rate, true);
+            this(bootstrap, rate, true, 1);
+        }
+
+        int tickMs() {
+            return SequencedWriter.TICK_MS * sharedBy;
         }
 
         private static Traffic usual(String bootstrap) {
@@ -67,10 +72,10 @@ public final class Workload implements Load {
         this.topic = topic;
         this.partitions = partitions;
         this.writers = List.of(
-                SequencedWriter.start(bootstrap, "a", partitions, history, traffic.rate()),
-                SequencedWriter.start(bootstrap, "b", partitions, history, traffic.rate()));
+                SequencedWriter.start(traffic, "a", partitions, history),
+                SequencedWriter.start(traffic, "b", partitions, history));
         this.transactions = traffic.transactional()
-                ? Optional.of(TransactionalWriter.start(bootstrap, "t", partitions, history))
+                ? Optional.of(TransactionalWriter.start(traffic, "t", partitions, history))
                 : Optional.empty();
         this.reader = AssignedReader.start(bootstrap, "reader", partitions, history);
         this.committer = GroupCommitter.start(bootstrap, GROUP, topic, history);
@@ -94,7 +99,7 @@ public final class Workload implements Load {
                 "remote.storage.enable", "true",
                 "local.retention.bytes", "1",
                 "file.delete.delay.ms", "1000",
-                "ottla.tier.roll.ms", "300");
+                "ottla.tier.roll.ms", String.valueOf(300 * traffic.sharedBy()));
         JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, partitions, (short) 3).configs(settings));
         Workload workload = begin(traffic, topic, partitions, Optional.empty());
         workload.tiered = true;
