@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -128,6 +129,42 @@ class TopicRulesTest {
                 new ConfigEntry("message.format.version", "0.10.2"),
                 new ConfigEntry("message.downconversion.enable", "false")));
         assertThat(rules.wanted(old)).containsOnlyKeys("retention.ms");
+    }
+
+    @Test
+    void aCopyHasItsSourcesPolicyWhereverThatIsSet() {
+        Random random = new Random(1);
+        for (int history = 0; history < 200; history++) {
+            ConfigEntry ofBrokers = random.nextBoolean()
+                    ? policy("delete", ConfigSource.DEFAULT_CONFIG)
+                    : policy(anyPolicy(random), ConfigSource.STATIC_BROKER_CONFIG);
+            ConfigEntry ofTarget = policy("delete", ConfigSource.DEFAULT_CONFIG);
+            ConfigEntry copy = ofTarget;
+            Map<String, String> copied = Map.of();
+            for (int round = 0; round < 6; round++) {
+                ConfigEntry original =
+                        random.nextBoolean() ? ofBrokers : policy(anyPolicy(random), ConfigSource.DYNAMIC_TOPIC_CONFIG);
+                Config source = new Config(List.of(original));
+                // A restarted flow does not know what it has copied.
+                Map<String, String> known = random.nextBoolean() ? copied : Map.of();
+                for (AlterConfigOp change : rules.changes(source, new Config(List.of(copy)), known)) {
+                    copy = change.opType() == AlterConfigOp.OpType.DELETE
+                            ? ofTarget
+                            : policy(change.configEntry().value(), ConfigSource.DYNAMIC_TOPIC_CONFIG);
+                }
+                copied = rules.wanted(source);
+
+                assertThat(copy.value()).as("the copy of %s", original).isEqualTo(original.value());
+            }
+        }
+    }
+
+    private static String anyPolicy(Random random) {
+        return List.of("delete", "compact", "compact,delete").get(random.nextInt(3));
+    }
+
+    private static ConfigEntry policy(String value, ConfigSource source) {
+        return setting("cleanup.policy", source, value).get("cleanup.policy");
     }
 
     @Test

@@ -28,6 +28,7 @@ public final class WireClient implements AutoCloseable {
         try {
             socket.connect(address);
             socket.setSoTimeout(PATIENCE_MS);
+            socket.setTcpNoDelay(true);
             in = new DataInputStream(socket.getInputStream());
             out = new DataOutputStream(socket.getOutputStream());
         } catch (IOException failure) {

@@ -16,6 +16,7 @@ import io.ottla.actors.partition.state.mirror.MirrorProgress;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendResult;
+import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -55,6 +57,17 @@ final class Site {
 
     int leaderEpoch() {
         return seen.leaderEpoch();
+    }
+
+    boolean isCompacted() {
+        return leader().config().isCompacted();
+    }
+
+    /** Changes the topic's policy. No cleaner runs. */
+    void setCompacted(boolean compacted) {
+        Set<CleanupPolicy> policy = Set.of(compacted ? CleanupPolicy.COMPACT : CleanupPolicy.DELETE);
+        logs.forEach(log -> log.log()
+                .updateConfig(log.config().toBuilder().cleanupPolicy(policy).build()));
     }
 
     /** The fetch that waits for the source. */
@@ -149,8 +162,8 @@ final class Site {
     /** Writes a record with this number, which is also the id of its transaction's producer. */
     void produce(long number, boolean transactional) {
         if (mirror == null) {
-            SimpleRecord record =
-                    new SimpleRecord(MemoryLog.NOW, Long.toString(number).getBytes(StandardCharsets.UTF_8));
+            byte[] text = Long.toString(number).getBytes(StandardCharsets.UTF_8);
+            SimpleRecord record = new SimpleRecord(MemoryLog.NOW, text, text);
             MemoryRecords batch = transactional
                     ? MemoryRecords.withTransactionalRecords(Compression.NONE, number, (short) 0, 0, record)
                     : MemoryRecords.withRecords(Compression.NONE, record);

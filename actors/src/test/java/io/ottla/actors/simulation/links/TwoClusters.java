@@ -3,6 +3,7 @@ package io.ottla.actors.simulation.links;
 import io.ottla.actors.controller.state.LinkedCluster;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MirrorImage.State;
+import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
 import io.ottla.storage.LogView;
 import io.ottla.storage.config.LogConfig;
@@ -22,6 +23,7 @@ final class TwoClusters {
         EPOCHS_ABOVE_THE_SOURCE,
         WRITABLE_AFTER_THE_ABORTS,
         ONE_HISTORY_AFTER_THE_WAY_BACK,
+        COMPACTS_NOTHING_THAT_THE_SOURCE_KEEPS,
         CATCHES_UP
     }
 
@@ -100,7 +102,7 @@ final class TwoClusters {
     private void disturb(Site source, Site target, int steps) {
         for (int step = 0; step < steps; step++) {
             Site site = random.nextBoolean() ? source : target;
-            switch (random.nextInt(20)) {
+            switch (random.nextInt(22)) {
                 case 0 -> site.controller.moveLeader();
                 case 1 -> site.commitTransaction();
                 case 2 -> target.answer(Problem.lost("The network is cut."), false);
@@ -108,6 +110,8 @@ final class TwoClusters {
                 case 6, 7, 8 -> site.applyMetadata();
                 case 9, 10 -> deliverReport(target);
                 case 11, 12, 13 -> fetch(source, target);
+                case 14 -> source.setCompacted(random.nextInt(3) == 0);
+                case 15 -> target.setCompacted(source.isCompacted());
                 default -> site.replicate();
             }
             target.advance(250);
@@ -138,12 +142,32 @@ final class TwoClusters {
             }
             long limit =
                     broken == BrokenRule.L6_COPIES_UNCOMMITTED_RECORDS ? view.logEndOffset() : view.highWatermark();
-            target.answer(source.leader().serve(from, source.leaderEpoch(), limit), !failedOver && seed % 2 == 0);
+            boolean wouldCompactMore = target.isCompacted() && !source.isCompacted();
+            long endBefore = target.leader().view().logEndOffset();
+            target.answer(
+                    withPolicy(source, source.leader().serve(from, source.leaderEpoch(), limit)),
+                    !failedOver && seed % 2 == 0);
+            require(
+                    !wouldCompactMore || target.leader().view().logEndOffset() <= endBefore,
+                    Invariant.COMPACTS_NOTHING_THAT_THE_SOURCE_KEEPS);
         });
+    }
+
+    private SourceAnswer withPolicy(Site source, SourceAnswer answer) {
+        return answer instanceof SourceAnswer.Batches batches
+                ? new SourceAnswer.Batches(
+                        batches.records(),
+                        batches.logStartOffset(),
+                        batches.highWatermark(),
+                        batches.leaderEpoch(),
+                        batches.tombstonesMs(),
+                        !source.isCompacted() && broken != BrokenRule.COPIES_BEFORE_THE_POLICY_FOLLOWS)
+                : answer;
     }
 
     /** Runs without faults. All four logs must then be equal. */
     private void settle(Site source, Site target, Invariant invariant, Runnable operator) {
+        target.setCompacted(source.isCompacted());
         for (int round = 0; round < 200; round++) {
             source.run();
             target.run();
