@@ -43,6 +43,7 @@ public final class ConnectNode implements AutoCloseable {
 
     private final ConnectSettings settings;
     private final Host host;
+    private final NamedCluster cluster;
     private final ConnectorOwners owners;
     private final Optional<DelegatedLogin> login;
     private final LogLevels levels = new LogLevels();
@@ -57,6 +58,7 @@ public final class ConnectNode implements AutoCloseable {
     private volatile @Nullable Workers workers;
     private volatile @Nullable Coordinator coordinator;
     private volatile String obstacle = "it is reading its internal topics";
+    private boolean identifying;
     private volatile boolean activating;
     private @Nullable ClusterClients clients;
     private boolean closed;
@@ -87,6 +89,7 @@ public final class ConnectNode implements AutoCloseable {
     public ConnectNode(ConnectSettings settings, Host host) {
         this.settings = settings;
         this.host = host;
+        cluster = new NamedCluster(settings.namesCluster(), host.clusterId());
         login = settings.delegatedLogin();
         owners = new ConnectorOwners(settings, host.clients(), host.key());
         plugins = new InstalledPlugins(settings.pluginPath());
@@ -94,7 +97,9 @@ public final class ConnectNode implements AutoCloseable {
 
     /** Activates Connect if the cluster uses it. Any client can create its topics, so this node must be set up too. */
     public void activateIfUsed() {
-        if (!activating
+        if (!cluster.isKnown()) {
+            beginIdentification();
+        } else if (!activating
                 && isUsed()
                 && !standby().mirrored()
                 && settings.isSetUp()
@@ -117,7 +122,7 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     private Standby standby() {
-        if (settings.isForeign()) {
+        if (cluster.isForeign()) {
             return Standby.NONE;
         }
         // A deletion ends a failover's marks, so it is looked for after them.
@@ -157,18 +162,24 @@ public final class ConnectNode implements AutoCloseable {
                     "Connect is not set up on this node; install the plugins in "
                             + settings.pluginPath().get(0) + ", or set ottla.connect.plugin.path");
         }
+        beginIdentification();
+        await(cluster.known());
         if (standby().mirrored()) {
             throw HttpError.of(503, Standby.MIRRORED);
         }
         beginActivation();
+        await(activated);
+        return Objects.requireNonNull(coordinator);
+    }
+
+    private void await(CountDownLatch step) {
         try {
-            if (activated.await(ACTIVATION_WAIT_SECONDS, TimeUnit.SECONDS)) {
-                return Objects.requireNonNull(coordinator);
+            if (!step.await(ACTIVATION_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw HttpError.of(503, "Connect has not started: " + obstacle);
             }
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
-        throw HttpError.of(503, "Connect has not started: " + obstacle);
     }
 
     /** Signs the owners of all connectors with the cluster's current key. Blocks, and throws as {@link #activate} does. */
@@ -197,7 +208,7 @@ public final class ConnectNode implements AutoCloseable {
     public Optional<String> obstacle() {
         Coordinator active = coordinator;
         if (active == null) {
-            if (activating) {
+            if (activating || !cluster.isKnown()) {
                 return Optional.of(obstacle);
             }
             List<String> missing = isUsed() && settings.isSetUp() ? missingAfterFailover() : List.of();
@@ -307,10 +318,27 @@ public final class ConnectNode implements AutoCloseable {
         }
     }
 
+    private synchronized void beginIdentification() {
+        if (!identifying && !cluster.isKnown()) {
+            identifying = true;
+            jobs.every(
+                    RETRY_MS, "identification", () -> noteObstacle(() -> cluster.ask(() -> settings.clients(login))));
+        }
+    }
+
+    private void noteObstacle(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException e) {
+            obstacle = String.valueOf(e.getMessage());
+            throw e;
+        }
+    }
+
     private synchronized void beginActivation() {
         if (!activating) {
             activating = true;
-            jobs.every(RETRY_MS, "activation", this::tryActivation);
+            jobs.every(RETRY_MS, "activation", () -> noteObstacle(this::tryActivation));
         }
     }
 
@@ -324,7 +352,6 @@ public final class ConnectNode implements AutoCloseable {
             internalTopics.load(attempt, levels);
             join(internalTopics, attempt);
         } catch (RuntimeException e) {
-            obstacle = String.valueOf(e.getMessage());
             attempt.close();
             throw e;
         }

@@ -34,7 +34,7 @@ public final class ConnectSettings {
     private final AbstractConfig own;
     private final Map<String, String> worker = new HashMap<>();
     private final Map<String, Object> storeConnection = new HashMap<>();
-    private final boolean foreign;
+    private final boolean namesCluster;
     private final boolean external;
     private final Path dataDirectory;
 
@@ -62,8 +62,8 @@ public final class ConnectSettings {
         if (worker.containsKey("config.providers")) {
             worker.putAll(Secrets.resolveWithBuiltInProviders(worker));
         }
-        foreign = worker.containsKey("bootstrap.servers");
-        external = foreign || worker.containsKey("config.storage.topic");
+        namesCluster = worker.containsKey("bootstrap.servers");
+        external = namesCluster || worker.containsKey("config.storage.topic");
         worker.putIfAbsent(
                 "plugin.path",
                 dataDirectory.resolve(ConnectSettingGroup.PLUGIN_FOLDER).toString());
@@ -122,8 +122,8 @@ public final class ConnectSettings {
     }
 
     /** Whether the settings name a cluster, which need not be the node's. */
-    boolean isForeign() {
-        return foreign;
+    boolean namesCluster() {
+        return namesCluster;
     }
 
     /** Whether Connect uses the node's own cluster, and that is secured. */

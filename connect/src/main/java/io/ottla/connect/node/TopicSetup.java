@@ -70,7 +70,7 @@ record TopicSetup(Admin admin, ConnectSettings settings) {
         config.put(POLICY, "compact");
         config.putIfAbsent("segment.bytes", SEGMENT_BYTES);
         // A hosted Kafka may refuse the setting.
-        if (store.equals("config") && !settings.isForeign()) {
+        if (store.equals("config") && !settings.namesCluster()) {
             config.putIfAbsent("flush.messages", "1");
         }
         NewTopic topic = new NewTopic(name, defaultPartitions == 1 ? 1 : partitions, (short) replicas).configs(config);

@@ -64,8 +64,10 @@ class StandbyIT {
         assertThat(west.get("/connectors").body().toString()).contains("read-only mirrors");
         onWest("mirror", "link", "failover", "east", "--all");
         west.awaitStall("lines", "ottla connect start");
-        WEST.process().restartWith(WEST.process().settings());
+        // A worker file from Kafka Connect names the cluster, also if it is the node's own.
+        WEST.process().restartWith(WEST.process().settings().with("ottla.connect.bootstrap.servers", WEST.bootstrap()));
         west.awaitTask("lines", "state", "UNASSIGNED");
+        west.awaitStall("lines", "ottla connect start");
         assertThat(source.lines("started")).hasSize(1);
 
         assertThat(onWest("connect", "edit", "spare", "--own")).contains("changed the owner");
