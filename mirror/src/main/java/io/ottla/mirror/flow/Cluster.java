@@ -3,6 +3,7 @@ package io.ottla.mirror.flow;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.clients.Attempts;
 import io.ottla.clients.ClusterClients;
 import io.ottla.clients.TopicState;
 import io.ottla.mirror.flow.settings.FlowSettings;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -32,6 +34,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -66,6 +69,9 @@ final class Cluster implements AutoCloseable {
     private static final String BOOTSTRAP = "bootstrap.servers";
 
     static final int PROBE_TIMEOUT_MS = 5000;
+    private static final int SHORT_ATTEMPTS = 4;
+    /** A client doubles this with each failure. Its default is 10 s, for each new client that begins with a silent broker. */
+    private static final String CONNECT_TIMEOUT_MS = "2000";
 
     /** The newest segment is never compacted, and each start reads it. */
     private static final String SEGMENT_BYTES = String.valueOf(4 << 20);
@@ -87,6 +93,7 @@ final class Cluster implements AutoCloseable {
         Map<String, String> client = settings.client(alias, kind);
         client.keySet().removeAll(RESERVED);
         String given = client.getOrDefault(BOOTSTRAP, "");
+        client.putIfAbsent("socket.connection.setup.timeout.ms", CONNECT_TIMEOUT_MS);
         if (kind.equals("admin")) {
             client.putIfAbsent(
                     "request.timeout.ms",
@@ -121,6 +128,21 @@ final class Cluster implements AutoCloseable {
         return admin;
     }
 
+    /** A call to leaders or coordinators. Its short attempts last until an election has replaced a broker that hangs. */
+    <R> Attempts<R> attempts(BiFunction<Admin, @Nullable Integer, R> call) {
+        Admin client = admin();
+        return new Attempts<>(SHORT_ATTEMPTS, shortAttemptMs(), timeoutMs -> call.apply(client, timeoutMs));
+    }
+
+    private int shortAttemptMs() {
+        return (int) Math.min(PROBE_TIMEOUT_MS, settings.timeout().toMillis() / SHORT_ATTEMPTS);
+    }
+
+    /** The same for a result that is one future. Blocks. */
+    <T> T ask(BiFunction<Admin, @Nullable Integer, KafkaFuture<T>> call) {
+        return result(attempts(call).of(KafkaFuture::toCompletionStage));
+    }
+
     Producer<byte[], byte[]> producer(Map<String, ?> defaults) {
         return clients("producer").producer(clientId, defaults);
     }
@@ -139,7 +161,12 @@ final class Cluster implements AutoCloseable {
     /** A reader of all partitions of one of the flow's own topics. */
     TopicState reader(String topic, TopicState.Builder builder) {
         Consumer<byte[], byte[]> consumer = consumer(Map.of("fetch.max.wait.ms", 50));
-        return new TopicState(consumer, partitionsOf(consumer, topic), settings.timeout(), builder);
+        return reader(consumer, partitionsOf(consumer, topic), builder);
+    }
+
+    TopicState reader(Consumer<byte[], byte[]> consumer, List<TopicPartition> partitions, TopicState.Builder builder) {
+        return new TopicState(consumer, partitions, settings.timeout(), builder)
+                .withAttempts(SHORT_ATTEMPTS, shortAttemptMs());
     }
 
     static List<TopicPartition> partitionsOf(Consumer<byte[], byte[]> consumer, String topic) {
@@ -195,10 +222,14 @@ final class Cluster implements AutoCloseable {
             Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
         Map<TopicPartition, OffsetSpec> request = new HashMap<>();
         partitions.forEach(partition -> request.put(partition, spec));
-        var answers = admin().listOffsets(request, new ListOffsetsOptions(isolation));
+        var answers = attempts((admin, timeoutMs) ->
+                admin.listOffsets(request, new ListOffsetsOptions(isolation).timeoutMs(timeoutMs)));
         Map<TopicPartition, Future<Long>> offsets = new HashMap<>();
-        partitions.forEach(partition ->
-                offsets.put(partition, answers.partitionResult(partition).thenApply(info -> info.offset())));
+        partitions.forEach(partition -> offsets.put(
+                partition,
+                answers.of(answer -> answer.partitionResult(partition)
+                        .thenApply(info -> info.offset())
+                        .toCompletionStage())));
         return offsets;
     }
 

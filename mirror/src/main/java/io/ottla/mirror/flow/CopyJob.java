@@ -67,6 +67,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     void work() {
         flow.reach().interruptibly(() -> {
             if (!leavesWorkToOthers()) {
+                flow.reach().beginsToCopy();
                 copy();
             }
         });
@@ -82,7 +83,7 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
             flow.problems().clear(NODE);
         } else if (hasElapsed("members", Duration.ofSeconds(2))) {
             waitsFor("the group " + settings.taskGroup() + " in " + settings.target);
-            standsAside = watch.hasMemberThatIsNotCutOff();
+            standsAside = TaskWatch.hasMemberThatIsNotCutOff(settings, target);
             flow.problems().report(NODE, reason.get() + (standsAside ? ", so other processes copy" : ""));
             if (standsAside && member != null) {
                 throw new KafkaException("another process takes over, because " + reason.get());

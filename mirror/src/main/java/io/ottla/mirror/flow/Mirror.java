@@ -74,8 +74,8 @@ public final class Mirror implements AutoCloseable {
             }
             return Behaviors.empty();
         });
-        // A thread for each of the four jobs, and for each task with the three stages of its stream.
-        int threads = flows.size() * (4 + 4 * maxTasks);
+        // A thread for each of the five jobs, and for each task with the three stages of its stream.
+        int threads = flows.size() * (5 + 4 * maxTasks);
         return ActorSystem.create(
                 guardian,
                 "mirror",
@@ -101,6 +101,7 @@ public final class Mirror implements AutoCloseable {
         jobs.put("heartbeats", () -> new HeartbeatJob(flow));
         if (flow.settings().copies()) {
             jobs.put("status", () -> new StatusJob(flow));
+            jobs.put("reach", () -> new ReachJob(flow));
             jobs.put("topics", () -> new TopicJob(flow));
             if (flow.settings().flag("emit.offset-syncs.enabled", true)) {
                 jobs.put("checkpoints", () -> new CheckpointJob(flow));

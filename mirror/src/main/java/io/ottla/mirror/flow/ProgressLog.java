@@ -43,7 +43,7 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
         consumer = target.consumer(
                 Map.of("fetch.max.wait.ms", 50, "auto.offset.reset", "none", "group.id", settings.taskGroup()));
         slots = Cluster.partitionsOf(consumer, settings.progressTopic());
-        topic = new TopicState(consumer, slots, settings.timeout(), this);
+        topic = target.reader(consumer, slots, this);
     }
 
     @Override
@@ -99,11 +99,13 @@ final class ProgressLog implements TopicState.Builder, AutoCloseable {
     Map<Integer, ProgressNote> notes() {
         // An admin client leaves out a partition with an open transaction. A consumer waits for it, but would wait for
         // all at once.
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(result(target.admin()
-                .listConsumerGroupOffsets(
-                        Map.of(settings.taskGroup(), new ListConsumerGroupOffsetsSpec().topicPartitions(slots)),
-                        new ListConsumerGroupOffsetsOptions().requireStable(true))
-                .partitionsToOffsetAndMetadata()));
+        Map<TopicPartition, OffsetAndMetadata> offsets =
+                new HashMap<>(target.ask((admin, timeoutMs) -> admin.listConsumerGroupOffsets(
+                                Map.of(settings.taskGroup(), new ListConsumerGroupOffsetsSpec().topicPartitions(slots)),
+                                new ListConsumerGroupOffsetsOptions()
+                                        .requireStable(true)
+                                        .timeoutMs(timeoutMs))
+                        .partitionsToOffsetAndMetadata()));
         Map<Integer, ProgressNote> notes = new HashMap<>();
         for (TopicPartition slot : slots) {
             OffsetAndMetadata offset = offsets.containsKey(slot)

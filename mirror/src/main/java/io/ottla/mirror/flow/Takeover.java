@@ -1,6 +1,7 @@
 package io.ottla.mirror.flow;
 
 import static io.ottla.clients.KafkaResults.result;
+import static java.util.Objects.requireNonNull;
 
 import io.ottla.mirror.flow.progress.PartitionProgress;
 import io.ottla.mirror.flow.settings.FlowSettings;
@@ -8,16 +9,27 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.DescribeClassicGroupsOptions;
+import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
+import org.apache.kafka.clients.admin.FenceProducersOptions;
 import org.apache.kafka.clients.admin.FenceProducersResult;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.internals.Topic;
 
 /** Keeps MirrorMaker and earlier tasks from writing beside a task. */
 final class Takeover {
@@ -67,7 +79,12 @@ final class Takeover {
 
     private boolean hasMembers(String group) {
         try {
-            return result(target.admin().describeClassicGroups(List.of(group)).all()).values().stream()
+            return target
+                    .ask((admin, timeoutMs) -> admin.describeClassicGroups(
+                                    List.of(group), new DescribeClassicGroupsOptions().timeoutMs(timeoutMs))
+                            .all())
+                    .values()
+                    .stream()
                     .anyMatch(found -> !found.members().isEmpty());
         } catch (GroupIdNotFoundException e) {
             return false;
@@ -78,7 +95,11 @@ final class Takeover {
     void fence(Share share) {
         List<String> ids = taskIds(share::ownsNumber);
         if (!ids.isEmpty()) {
-            FenceProducersResult done = target.admin().fenceProducers(ids);
+            FenceProducersResult done = target.ask((admin, timeoutMs) -> {
+                FenceProducersResult begun =
+                        admin.fenceProducers(ids, new FenceProducersOptions().timeoutMs(timeoutMs));
+                return begun.all().thenApply(all -> begun);
+            });
             ids.forEach(id -> fenced.put(id, new Epoch(result(done.producerId(id)), result(done.epochId(id)))));
         }
     }
@@ -91,8 +112,7 @@ final class Takeover {
         List<String> ids = taskIds(number -> number != 0);
         if (!ids.isEmpty()) {
             Map<String, Epoch> current = new HashMap<>();
-            result(target.admin().describeTransactions(ids).all())
-                    .forEach((id, found) -> current.put(id, new Epoch(found.producerId(), found.producerEpoch())));
+            describe(ids).forEach((id, found) -> current.put(id, new Epoch(found.producerId(), found.producerEpoch())));
             if (hasRestarted(fenced, current)) {
                 throw new KafkaException("a task of MirrorMaker has restarted and is fenced again: stop MirrorMaker");
             }
@@ -102,9 +122,13 @@ final class Takeover {
     /** The latest transaction of each task of the flow or of MirrorMaker. */
     Collection<TransactionDescription> transactions() {
         List<String> ids = taskIds(number -> true);
-        return ids.isEmpty()
-                ? List.of()
-                : result(target.admin().describeTransactions(ids).all()).values();
+        return ids.isEmpty() ? List.of() : describe(ids).values();
+    }
+
+    private Map<String, TransactionDescription> describe(List<String> ids) {
+        return target.ask((admin, timeoutMs) -> admin.describeTransactions(
+                        ids, new DescribeTransactionsOptions().timeoutMs(timeoutMs))
+                .all());
     }
 
     static boolean hasRestarted(Map<String, Epoch> fenced, Map<String, Epoch> current) {
@@ -121,14 +145,43 @@ final class Takeover {
 
     private List<String> transactionalIds() {
         try {
-            return result(target.admin()
-                            .listTransactions(new ListTransactionsOptions().timeoutMs(LIST_TIMEOUT_MS))
-                            .all())
-                    .stream()
-                    .map(TransactionListing::transactionalId)
-                    .toList();
+            return listedBy(broker -> true);
+        } catch (TimeoutException unanswered) {
+            // A broker that this process cannot reach may stay in the cluster, and lead nothing.
+            return listedBy(coordinators().orElseThrow(() -> unanswered)::contains);
         } catch (UnsupportedVersionException e) {
             return List.of(); // Before Kafka 3.0. Open transactions of other ids time out.
+        }
+    }
+
+    private List<String> listedBy(IntPredicate brokers) {
+        return result(target.admin()
+                        .listTransactions(new ListTransactionsOptions().timeoutMs(LIST_TIMEOUT_MS))
+                        .byBrokerId())
+                .entrySet()
+                .stream()
+                .filter(answer -> brokers.test(answer.getKey()))
+                .flatMap(answer -> result(answer.getValue()).stream())
+                .map(TransactionListing::transactionalId)
+                .toList();
+    }
+
+    /** The brokers that coordinate transactions; empty if one is missing, or the flow may not know. */
+    private Optional<Set<Integer>> coordinators() {
+        String name = Topic.TRANSACTION_STATE_TOPIC_NAME;
+        try {
+            TopicDescription topic = requireNonNull(
+                    result(target.admin().describeTopics(List.of(name)).allTopicNames())
+                            .get(name));
+            return topic.partitions().stream().allMatch(one -> Cluster.hasLeader(topic, one.partition()))
+                    ? Optional.of(topic.partitions().stream()
+                            .map(one -> one.leader().id())
+                            .collect(Collectors.toSet()))
+                    : Optional.empty();
+        } catch (UnknownTopicOrPartitionException neverUsed) {
+            return Optional.of(Set.of());
+        } catch (AuthorizationException denied) {
+            return Optional.empty();
         }
     }
 }

@@ -83,7 +83,7 @@ record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
         String own = flow.settings().selection();
         Set<String> hosts = new TreeSet<>();
         try {
-            for (MemberDescription member : members()) {
+            for (MemberDescription member : members(flow.settings(), target)) {
                 Matcher selects = SELECTS.matcher(member.clientId());
                 if (selects.find() && !selects.group(1).equals(own)) {
                     hosts.add(member.host());
@@ -105,16 +105,17 @@ record TaskWatch(Flow flow, String task, Cluster source, Cluster target) {
     }
 
     /** Whether the group has a member whose node reaches all leaders. */
-    boolean hasMemberThatIsNotCutOff() {
+    static boolean hasMemberThatIsNotCutOff(FlowSettings settings, Cluster target) {
         try {
-            return members().stream().anyMatch(member -> !member.clientId().contains(CUT_OFF));
+            return members(settings, target).stream()
+                    .anyMatch(member -> !member.clientId().contains(CUT_OFF));
         } catch (GroupIdNotFoundException e) {
             return false;
         }
     }
 
-    private Collection<MemberDescription> members() {
-        String group = flow.settings().taskGroup();
+    private static Collection<MemberDescription> members(FlowSettings settings, Cluster target) {
+        String group = settings.taskGroup();
         var described = target.admin()
                 .describeClassicGroups(
                         List.of(group), new DescribeClassicGroupsOptions().timeoutMs(Cluster.PROBE_TIMEOUT_MS));

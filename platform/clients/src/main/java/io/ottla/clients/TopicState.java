@@ -13,7 +13,6 @@ import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.InvalidOffsetException;
-import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -29,13 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class TopicState implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TopicState.class);
     private static final Duration POLL = Duration.ofMillis(50);
-    private static final int SHORT_ATTEMPTS = 2;
-    private static final int SHORT_ATTEMPT_MS = 1_500;
 
     private final Consumer<byte[], byte[]> consumer;
     private final List<TopicPartition> partitions;
     private final Duration timeout;
     private final Builder builder;
+    private int shortAttempts = 2;
+    private int shortAttemptMs = 1_500;
     private Predicate<Duration> isTooLong = pause -> false;
 
     /** When a read last reached the end; null while the state is being built. */
@@ -84,6 +83,13 @@ public final class TopicState implements AutoCloseable {
      */
     public TopicState startingOverAfter(Predicate<Duration> longPause) {
         isTooLong = longPause;
+        return this;
+    }
+
+    /** Chooses the short {@link Attempts} with which {@link #readToEnd} asks for the ends. Call it before the first read. */
+    public TopicState withAttempts(int count, int eachMs) {
+        shortAttempts = count;
+        shortAttemptMs = eachMs;
         return this;
     }
 
@@ -138,17 +144,12 @@ public final class TopicState implements AutoCloseable {
 
     /** For any thread. A consumer of committed records cannot ask for these. */
     Map<TopicPartition, Long> highWatermarks(Admin admin) {
-        // An admin client asks the leader that it knows until the call fails, also if that broker hangs and has been
-        // replaced.
-        for (int attempt = 0; attempt < SHORT_ATTEMPTS; attempt++) {
-            try {
-                return KafkaResults.result(ExistingTopic.endOffsets(
-                        admin, partitions, new ListOffsetsOptions().timeoutMs(SHORT_ATTEMPT_MS)));
-            } catch (TimeoutException unanswered) {
-                log.debug("asking again for the ends of {}", partitions, unanswered);
-            }
-        }
-        return KafkaResults.result(ExistingTopic.endOffsets(admin, partitions, IsolationLevel.READ_UNCOMMITTED));
+        return KafkaResults.result(new Attempts<>(
+                        shortAttempts,
+                        shortAttemptMs,
+                        timeoutMs -> ExistingTopic.endOffsets(
+                                admin, partitions, new ListOffsetsOptions().timeoutMs(timeoutMs)))
+                .of(ends -> ends));
     }
 
     /**
