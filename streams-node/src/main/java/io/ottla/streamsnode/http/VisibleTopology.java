@@ -2,7 +2,6 @@ package io.ottla.streamsnode.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.ottla.streams.topology.TopicNames;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -23,11 +22,10 @@ final class VisibleTopology {
                 topics.removeIf(topic -> {
                     String name = topic.asText();
                     // A topology names its repartition topics without the application's prefix.
-                    String prefixed = application + "-" + name;
                     boolean internal = read.contains(name)
                             && written.contains(name)
-                            && TopicNames.isRepartition(application, prefixed);
-                    return !mayDescribe.test(name) && !(internal && mayDescribe.test(prefixed));
+                            && (name.endsWith("-repartition") || name.endsWith("-topic"));
+                    return !mayDescribe.test(name) && !(internal && mayDescribe.test(application + "-" + name));
                 });
             }
         }

@@ -13,8 +13,8 @@ class VisibleTopologyTest {
         JsonNode topology = new ObjectMapper().readTree("""
                 [{"nodes": [{"type": "source", "topics": ["shop-in", "pay-topic"]},
                             {"type": "sink", "topics": ["counts-repartition"]},
-                            {"type": "sink", "topics": ["loop-topic"]}]},
-                 {"nodes": [{"type": "source", "topics": ["counts-repartition", "loop-topic"]}]}]
+                            {"type": "sink", "topics": ["loop"]}]},
+                 {"nodes": [{"type": "source", "topics": ["counts-repartition", "loop"]}]}]
                 """);
 
         assertThat(VisibleTopology.of("shop", topology, topic -> topic.startsWith("shop-"))
