@@ -3,6 +3,7 @@ package io.ottla.multinode.connect;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.workload.Load;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.awaitility.core.ThrowingRunnable;
 
 /** The two ends of a connector, a link or a flow. One thread feeds its input at a steady pace, and another reads its topic. */
 final class Pipeline implements AutoCloseable {
-    private static final Duration FEED_EVERY = Duration.ofMillis(200);
+    private static final Duration FEED_EVERY = Duration.ofMillis(Form.of(200, 800));
     private static final Map<String, Object> READER =
             Map.of("isolation.level", "read_committed", "allow.auto.create.topics", false, "request.timeout.ms", 5_000);
 

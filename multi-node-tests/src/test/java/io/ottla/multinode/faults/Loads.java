@@ -22,7 +22,7 @@ enum Loads {
     COMPACTED((stage, topic) -> new Upserts(stage.cluster(), topic, traffic(stage, false))),
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
-    QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, stage.bootstrap())),
+    QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
     STREAMS((stage, topic) -> new WordCountLoad(topic, stage.bootstrap())),
     CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
     LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
@@ -44,7 +44,11 @@ enum Loads {
     }
 
     private static Workload.Traffic traffic(Stage stage, boolean transactional) {
-        return new Workload.Traffic(stage.bootstrap(), RECORDS_PER_SECOND, transactional, stage.loadsAtOnce());
+        return new Workload.Traffic(
+                stage.bootstrap(),
+                stage.slowdown() == 1 ? RECORDS_PER_SECOND : RECORDS_PER_SECOND / 4,
+                transactional,
+                stage.slowdown());
     }
 
     @Override

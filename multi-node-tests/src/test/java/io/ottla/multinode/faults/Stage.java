@@ -48,7 +48,7 @@ final class Stage implements AutoCloseable {
     private Optional<S3Server> store = Optional.empty();
     private Optional<UnequalNodes> unequal = Optional.empty();
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
-    private int loadsAtOnce = 1;
+    private int slowdown = 1;
 
     /** Prepares for so many nodes. */
     Stage(int count) {
@@ -86,7 +86,7 @@ final class Stage implements AutoCloseable {
 
     /** Starts the nodes with all that a plan needs. */
     void start(Plan plan) {
-        loadsAtOnce = plan.mixed() ? plan.chapters().get(0).loads().size() : 1;
+        slowdown = plan.mixed() ? 2 * plan.chapters().get(0).loads().size() : 1;
         NodeSettings settings = NodeSettings.named("node")
                 .with("log.dirs", "volume1/ottla,volume2/ottla")
                 .with("offsets.topic.num.partitions", "6")
@@ -169,8 +169,8 @@ final class Stage implements AutoCloseable {
     }
 
     /** By how much each load of a mixed run slows down, so that all of them leave the nodes time to start. */
-    int loadsAtOnce() {
-        return loadsAtOnce;
+    int slowdown() {
+        return slowdown;
     }
 
     S3Server store() {

@@ -32,7 +32,7 @@ import org.awaitility.core.ThrowingRunnable;
  * not ready, or does not answer.
  */
 final class Watch implements AutoCloseable {
-    private static final Duration SAMPLE_EVERY = Duration.ofMillis(25);
+    private static final Duration SAMPLE_EVERY = Duration.ofMillis(100);
     private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
     /** The slowest warning comes after 10 s. Looks are counted instead of seconds, because the test itself may be starved. */
     private static final int SILENT_LOOKS_MAX = 30;

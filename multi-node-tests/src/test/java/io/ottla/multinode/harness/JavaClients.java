@@ -88,8 +88,11 @@ public final class JavaClients {
             List<ConsumerRecord<String, String>> all = new ArrayList<>();
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
             while (partitions.stream().anyMatch(partition -> consumer.position(partition) < ends.get(partition))) {
+                int before = all.size();
                 consumer.poll(POLL).forEach(all::add);
-                if (System.nanoTime() > deadline) {
+                if (all.size() > before) {
+                    deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+                } else if (System.nanoTime() > deadline) {
                     throw new AssertionError("read only " + all.size() + " records of " + topic + ", ends are " + ends);
                 }
             }

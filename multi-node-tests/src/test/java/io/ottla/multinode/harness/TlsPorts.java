@@ -51,7 +51,7 @@ public final class TlsPorts {
     }
 
     static SSLSocketFactory sockets(String address) {
-        return context(address).getSocketFactory();
+        return httpClient(address).sslContext().getSocketFactory();
     }
 
     private static SSLContext context(String address) {

@@ -49,6 +49,7 @@ public final class WordCountLoad implements Load {
                 counts,
                 "application.id=" + topic,
                 "num.stream.threads=1",
+                "commit.interval.ms=500",
                 "request.timeout.ms=5000",
                 "enable.transactional.statestores=true");
         Stream<String> tls = TlsPorts.settings(bootstrap).entrySet().stream().map(Object::toString);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -20,17 +21,19 @@ public final class GroupCommitter {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final String group;
+    private final Duration pause;
     private final HistoryRecorder history;
     private final Consumer<String, String> consumer;
     private final Thread thread;
     private volatile boolean stopping;
     private volatile Optional<RuntimeException> failure = Optional.empty();
 
-    private GroupCommitter(String bootstrap, String group, String topic, HistoryRecorder history) {
+    private GroupCommitter(Workload.Traffic traffic, String group, String topic, HistoryRecorder history) {
         this.group = group;
         this.history = history;
+        this.pause = Duration.ofMillis(traffic.tickMs() - SequencedWriter.TICK_MS);
         this.consumer = JavaClients.consumer(
-                bootstrap,
+                traffic.bootstrap(),
                 Map.of(
                         "group.id",
                         group,
@@ -51,8 +54,8 @@ public final class GroupCommitter {
     }
 
     /** Starts it. */
-    public static GroupCommitter start(String bootstrap, String group, String topic, HistoryRecorder history) {
-        GroupCommitter committer = new GroupCommitter(bootstrap, group, topic, history);
+    public static GroupCommitter start(Workload.Traffic traffic, String group, String topic, HistoryRecorder history) {
+        GroupCommitter committer = new GroupCommitter(traffic, group, topic, history);
         committer.thread.start();
         return committer;
     }
@@ -87,6 +90,7 @@ public final class GroupCommitter {
                 if (!consumer.poll(POLL).isEmpty()) {
                     commit().forEach((partition, offset) ->
                             history.note(new Event.Committed(group, partition, offset.offset())));
+                    LockSupport.parkNanos(pause.toNanos());
                 }
             }
         } catch (RuntimeException e) {

@@ -55,6 +55,7 @@ public final class QueueWorkload implements Load {
     private static final Duration LONG_LEASE = Duration.ofMinutes(30);
 
     private final String bootstrap;
+    private final int slowdown;
     private final String topic;
     private final Admin admin;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -73,9 +74,10 @@ public final class QueueWorkload implements Load {
     private volatile boolean writing = true;
     private volatile boolean working = true;
 
-    /** Creates the topics, and starts clients with these {@code bootstrap.servers}. */
-    public QueueWorkload(ClusterOfProcesses cluster, String topic, String bootstrap) {
-        this.bootstrap = bootstrap;
+    /** Creates the topics, and starts the clients. */
+    public QueueWorkload(ClusterOfProcesses cluster, String topic, Workload.Traffic traffic) {
+        this.bootstrap = traffic.bootstrap();
+        this.slowdown = traffic.slowdown();
         this.topic = topic;
         this.admin = JavaClients.admin(bootstrap);
         JavaClients.createTopic(
@@ -147,7 +149,7 @@ public final class QueueWorkload implements Load {
                                 });
                     }
                 }
-                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+                LockSupport.parkNanos(Duration.ofMillis(20L * slowdown).toNanos());
             }
         }
     }
@@ -161,7 +163,7 @@ public final class QueueWorkload implements Load {
         return threads.submit(() -> {
             while (writing) {
                 turn.take();
-                LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+                LockSupport.parkNanos(Duration.ofMillis(200L * slowdown).toNanos());
             }
             return null;
         });

@@ -56,7 +56,7 @@ final class SteadyWriter {
     }
 
     private static int tickMs(Workload.Traffic traffic) {
-        return TICK_MS * traffic.sharedBy();
+        return TICK_MS * traffic.slowdown();
     }
 
     private void tick() {

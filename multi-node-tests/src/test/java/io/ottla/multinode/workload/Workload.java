@@ -49,16 +49,16 @@ public final class Workload implements Load {
      * @param bootstrap their {@code bootstrap.servers}
      * @param rate the most records a second of each idempotent writer; every record stays in memory until the end
      * @param transactional whether one writer uses transactions
-     * @param sharedBy how many loads run at once; the writers pause so many times as long between their requests
+     * @param slowdown how many times as long as usual the clients pause between their requests
      */
-    public record Traffic(String bootstrap, int rate, boolean transactional, int sharedBy) {
+    public record Traffic(String bootstrap, int rate, boolean transactional, int slowdown) {
         /** With transactions, and for a load that runs alone. */
         public Traffic(String bootstrap, int rate) {
             this(bootstrap, rate, true, 1);
         }
 
         int tickMs() {
-            return SequencedWriter.TICK_MS * sharedBy;
+            return SequencedWriter.TICK_MS * slowdown;
         }
 
         private static Traffic usual(String bootstrap) {
@@ -78,7 +78,7 @@ public final class Workload implements Load {
                 ? Optional.of(TransactionalWriter.start(traffic, "t", partitions, history))
                 : Optional.empty();
         this.reader = AssignedReader.start(bootstrap, "reader", partitions, history);
-        this.committer = GroupCommitter.start(bootstrap, GROUP, topic, history);
+        this.committer = GroupCommitter.start(traffic, GROUP, topic, history);
     }
 
     /** Creates the topic with three copies, two of which must be in sync, and begins. */
@@ -99,7 +99,7 @@ public final class Workload implements Load {
                 "remote.storage.enable", "true",
                 "local.retention.bytes", "1",
                 "file.delete.delay.ms", "1000",
-                "ottla.tier.roll.ms", String.valueOf(300 * traffic.sharedBy()));
+                "ottla.tier.roll.ms", String.valueOf(Math.max(300, 100 * traffic.slowdown())));
         JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, partitions, (short) 3).configs(settings));
         Workload workload = begin(traffic, topic, partitions, Optional.empty());
         workload.tiered = true;
