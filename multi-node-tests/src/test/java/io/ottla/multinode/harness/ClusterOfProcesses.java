@@ -27,7 +27,7 @@ import org.awaitility.Awaitility;
  */
 public final class ClusterOfProcesses implements AutoCloseable {
     /** So long a cluster on a busy machine may take for what it does by itself. */
-    public static final Duration WITHIN = Duration.ofSeconds(Form.of(90, 180));
+    public static final Duration WITHIN = Duration.ofSeconds(90);
 
     private final NodeSettings settings;
     private final List<String> akka;

@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
  * data and ports. Its output lies in files, so nothing here has threads of its own. Other threads may only ask for its health.
  */
 public final class OttlaProcess implements AutoCloseable {
-    private static final Duration READY_WITHIN = Duration.ofSeconds(Form.of(90, 180));
+    private static final Duration READY_WITHIN = Duration.ofSeconds(90);
     private static final Duration END_WITHIN = Duration.ofSeconds(90);
 
     private static final String LOG_DIRS = "log.dirs";
