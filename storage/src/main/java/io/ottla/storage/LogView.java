@@ -3,7 +3,6 @@ package io.ottla.storage;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
@@ -179,30 +178,7 @@ public final class LogView {
         if (!holes.isEmpty() && offset < maxOffsetExclusive) {
             requireWhole(offset, offset + 1);
         }
-        try {
-            int index = floorIndex(offset);
-            while (offset < maxOffsetExclusive) {
-                SegmentView segment = segment(index);
-                LogSlice slice = readSegment(segment, index, offset, maxBytes, maxOffsetExclusive, minOneBatch);
-                if (isOutdated()) {
-                    slice.release();
-                    return new ReadResult.SegmentGone();
-                }
-                if (!slice.isEmpty() || index == sealed.length || slice.position() < segment.size()) {
-                    return new ReadResult.Read(slice);
-                }
-                // The segment's last records have been compacted away: the next one goes on.
-                index++;
-            }
-            return new ReadResult.Read(LogSlice.empty(active, active.size()));
-        } catch (SegmentGoneException gone) {
-            return new ReadResult.SegmentGone();
-        } catch (IOException | StorageException failure) {
-            if (isOutdated()) {
-                return new ReadResult.SegmentGone();
-            }
-            throw failed("reading offset " + offset, failure);
-        }
+        return new SliceLookup(this).read(offset, maxBytes, maxOffsetExclusive, minOneBatch);
     }
 
     /** Whether {@link #read} may wait for the disk, for an offset below the log's end. A guess, which reads no file. */
@@ -220,29 +196,13 @@ public final class LogView {
     public void readAhead(long offset, int maxBytes, long maxOffsetExclusive, boolean committedOnly) {
         if (read(offset, maxBytes, maxOffsetExclusive, true) instanceof ReadResult.Read read) {
             try {
-                readAhead(read.slice(), offset);
+                new SliceLookup(this).readAhead(read.slice(), offset);
                 if (committedOnly) {
                     abortedTransactions(offset, read.slice(), maxOffsetExclusive);
                 }
             } finally {
                 read.slice().release();
             }
-        }
-    }
-
-    /** The records of a local segment are checked on the way, so that no reader gets damaged ones. */
-    private void readAhead(LogSlice slice, long offset) {
-        if (slice.isEmpty() || offset < localStartOffset) {
-            slice.readAhead();
-            return;
-        }
-        try {
-            if (!slice.checkAhead(endOfRecords(floorIndex(slice.segmentBaseOffset()))) && !isOutdated()) {
-                throw new StorageException(active.segment().log().path().getParent() + ": a batch behind offset "
-                        + offset + " is damaged or unreadable");
-            }
-        } catch (IOException failure) {
-            throw failed("reading ahead from offset " + offset, failure);
         }
     }
 
@@ -402,52 +362,11 @@ public final class LogView {
     }
 
     StorageException failed(String what, Exception failure) {
-        return new StorageException(active.segment().log().path().getParent() + ": " + what + " failed", failure);
+        return new StorageException(folder() + ": " + what + " failed", failure);
     }
 
-    private LogSlice readSegment(
-            SegmentView segment, int index, long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch)
-            throws IOException {
-        OpenFile file = segment.acquire();
-        boolean handedOver = false;
-        try {
-            int start = segment.positionOf(file.channel(), offset);
-            int end = Math.min(segment.intactUpTo(start), endPosition(segment, index, file, maxOffsetExclusive));
-            int length = Math.min(Math.max(0, maxBytes), end - start);
-            if (start < end && length < end - start) {
-                length = wholeFirstBatch(segment, file, start, end, length, minOneBatch);
-            }
-            if (length <= 0) {
-                return LogSlice.empty(segment, start);
-            }
-            handedOver = true;
-            return new LogSlice(file, start, length, segment, this, null);
-        } finally {
-            if (!handedOver) {
-                file.release();
-            }
-        }
-    }
-
-    private int endPosition(SegmentView segment, int index, OpenFile file, long maxOffsetExclusive) throws IOException {
-        return maxOffsetExclusive >= nextOffset(index)
-                ? segment.size()
-                : segment.positionOf(file.channel(), maxOffsetExclusive);
-    }
-
-    /** A slice too short for its first batch is of no use: it gets longer where one batch is due, else empty. */
-    private static int wholeFirstBatch(
-            SegmentView segment, OpenFile file, int start, int end, int length, boolean minOneBatch)
-            throws IOException {
-        BatchCursor first = new BatchCursor(file.channel(), start, end, 0);
-        if (!first.next()) {
-            segment.requireIntact(first);
-        }
-        int needed = first.sizeInBytes();
-        if (length >= needed) {
-            return length;
-        }
-        return minOneBatch ? needed : 0;
+    String folder() {
+        return String.valueOf(active.segment().log().path().getParent());
     }
 
     /**
