@@ -11,6 +11,7 @@ import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.ServiceTransactions;
+import io.ottla.actors.partition.state.Standing;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.storage.CopiedGaps;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,15 +47,7 @@ final class ReplicaLog implements MirrorLog {
     /** Whether the log is the one that the last compaction began in, not moved or copied since. */
     private boolean compacting;
 
-    /** Whether the last role that came while this log was open counted on it. */
-    private boolean counted;
-
-    /** Whether that role is the controller's order to copy the damaged log again, from a leader that has shown all records. */
-    private boolean copyOrdered;
-
-    /** How old a compacted log's newest records were at its first role under a leader; 0 once it cannot have missed deletions. */
-    private @Nullable Long idleMs;
-
+    private final Standing standing;
     private final FirstCopy firstCopy = new FirstCopy();
 
     /** Whether it is durable whatever its topic's settings say; see {@link ServiceTransactions}. */
@@ -65,6 +57,7 @@ final class ReplicaLog implements MirrorLog {
         this.replica = replica;
         this.log = log;
         this.settings = settings;
+        this.standing = new Standing(replica.nodeId());
         this.flushes = new Flushes(replica, log);
         this.tiered = new TieredLog(replica, this);
         this.relocation = new Relocation(replica, this);
@@ -228,30 +221,26 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
-        // Without a leader it is open whether this log will count.
-        if (partition.hasLeader()) {
-            if (idleMs == null) {
-                boolean hasOldRecords = config().isCompacted() && log.view().sizeInBytes() > 0;
-                idleMs = hasOldRecords ? replica.nowMs() - log.cuts().newestMs() : 0;
-            }
-            if (!isOutdated(partition)) {
-                forgetAge();
-            }
-            if (partition.leader() == replica.nodeId()) {
-                log.cuts().closeGaps();
-            }
+        standing.decided(partition, this::age, replica.handle().work().wholeSource());
+        if (partition.hasLeader() && !isOutdated(partition)) {
+            forgetAge();
         }
-        copyOrdered = Losses.ordersCopy(partition, replica.nodeId(), counted)
-                && partition.leader() == replica.handle().work().wholeSource();
-        counted = !partition.emptied().contains(replica.nodeId());
+        if (partition.leader() == replica.nodeId()) {
+            log.cuts().closeGaps();
+        }
+    }
+
+    private long age() {
+        boolean hasOldRecords = config().isCompacted() && log.view().sizeInBytes() > 0;
+        return hasOldRecords ? replica.nowMs() - log.cuts().newestMs() : 0;
     }
 
     private boolean isOutdated(PartitionImage partition) {
-        return idleMs != null && Losses.mayHaveMissedDeletions(partition, replica.nodeId(), config(), idleMs);
+        return standing.isOutdated(partition, config());
     }
 
     private void forgetAge() {
-        idleMs = 0L;
+        standing.forgetAge();
         replica.handle().work().awaitsProofBelow(ReplicaWork.NO_PROOF);
     }
 
@@ -322,7 +311,8 @@ final class ReplicaLog implements MirrorLog {
         }
         Losses.OfDamage loss = Losses.ofDamage(
                 partition,
-                copyOrdered && (config().isCompacted() || replica.handle().needsCopy()));
+                standing.isCopyOrdered()
+                        && (config().isCompacted() || replica.handle().needsCopy()));
         if (loss == Losses.OfDamage.LOST_START) {
             log.cuts().giveUpLostStart();
         } else if (loss == Losses.OfDamage.FROM_THE_DAMAGE_ON) {

@@ -1,0 +1,70 @@
+package io.ottla.actors.partition.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.storage.config.CleanupPolicy;
+import io.ottla.storage.config.LogConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The log is that of node 2, which is not in sync. */
+class StandingTest {
+    private static final LogConfig TABLE =
+            LogConfig.builder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build();
+    private static final long OLD_MS = TABLE.deleteRetentionMs() + 1;
+
+    private final Standing standing = new Standing(2);
+
+    @Test
+    void theAgeCountsAsItWasAtTheFirstDecisionWithALeader() {
+        standing.decided(ledBy(PartitionImage.NO_LEADER), () -> 0, 1);
+        standing.decided(ledBy(1), () -> OLD_MS, 1);
+        standing.decided(ledBy(1), () -> 0, 1);
+        assertThat(standing.isOutdated(ledBy(1), TABLE)).isTrue();
+
+        standing.forgetAge();
+        standing.decided(ledBy(1), () -> OLD_MS, 1);
+        assertThat(standing.isOutdated(ledBy(1), TABLE)).isFalse();
+    }
+
+    @Test
+    void onlyALogThatWasCountedOnGetsTheOrderToBeCopied() {
+        standing.decided(ledBy(1, 2), () -> 0, 1);
+        assertThat(standing.isCopyOrdered()).isFalse();
+
+        standing.decided(ledBy(1), () -> 0, 1);
+        standing.decided(ledBy(1, 2), () -> 0, 1);
+        assertThat(standing.isCopyOrdered()).isTrue();
+    }
+
+    @Test
+    void aLeaderThatHasNotShownAllRecordsGivesNoOrder() {
+        standing.decided(ledBy(1), () -> 0, 3);
+        standing.decided(ledBy(1, 2), () -> 0, 3);
+        assertThat(standing.isCopyOrdered()).isFalse();
+    }
+
+    private static PartitionImage ledBy(int leader, Integer... emptied) {
+        List<Integer> none = List.of();
+        return new PartitionImage(
+                0,
+                List.of(1, 2, 3),
+                List.of(1, 3),
+                none,
+                -1,
+                none,
+                none,
+                leader,
+                1,
+                1,
+                List.of(emptied),
+                0,
+                Optional.empty(),
+                false,
+                none,
+                0);
+    }
+}
