@@ -7,14 +7,12 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataUpdate;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
@@ -189,48 +187,17 @@ final class LocalReplicas {
     /** Makes the replicas what this image says, knowing that only these events have changed it. */
     private void apply(MetadataImage image, List<MetadataEvent> events) {
         imagePublished = new CompletableFuture<>();
-        boolean everyTopic = SettingsChange.in(events);
-        Set<Uuid> touched = new HashSet<>();
-        Set<String> configured = new HashSet<>();
-        for (MetadataEvent event : events) {
-            if (event instanceof MetadataEvent.TopicCreated created) {
-                touched.add(created.id());
-            } else if (event instanceof MetadataEvent.TopicDeleted deleted) {
-                remove(deleted.id(), false);
-            } else if (event instanceof MetadataEvent.PartitionsAdded added) {
-                touched.add(added.topicId());
-            } else if (event instanceof MetadataEvent.MirrorChanged changed) {
-                touched.add(changed.topicId());
-            } else if (event instanceof MetadataEvent.LeaderEpochRaised raised) {
-                touched.add(raised.topicId());
-            } else if (event instanceof MetadataEvent.TiersChanged changed) {
-                touched.addAll(movedHere(changed));
-            } else if (event instanceof MetadataEvent.PartitionsChanged changed) {
-                changed.changes().forEach(change -> touched.add(change.topicId()));
-            } else if (event instanceof MetadataEvent.ConfigChanged changed
-                    && changed.resource().type() == ConfigResource.Type.TOPIC) {
-                configured.add(changed.resource().name());
-                everyTopic |= changed.name().equals(Links.KEEP);
-            }
-        }
-        touched.forEach(id -> image.topics().topic(id).ifPresent(topic -> apply(image, topic, false)));
-        if (everyTopic) {
+        Changes changes = Changes.of(
+                events,
+                (topic, partition) -> byTopic.getOrDefault(topic, Map.of()).containsKey(partition));
+        changes.deleted().forEach(id -> remove(id, false));
+        changes.touched().forEach(id -> image.topics().topic(id).ifPresent(topic -> apply(image, topic, false)));
+        if (changes.configuresAll()) {
             image.topics().all().forEach(topic -> configure(image, topic));
         } else {
-            configured.forEach(name -> image.topics().topic(name).ifPresent(topic -> configure(image, topic)));
+            changes.configured()
+                    .forEach(name -> image.topics().topic(name).ifPresent(topic -> configure(image, topic)));
         }
-    }
-
-    /** The topics of which a replica on this node has another pointer. */
-    private List<Uuid> movedHere(MetadataEvent.TiersChanged changed) {
-        List<Uuid> topics = new ArrayList<>();
-        for (TierEvent event : changed.changes()) {
-            if (event instanceof TierEvent.PointerMoved moved
-                    && byTopic.getOrDefault(moved.topicId(), Map.of()).containsKey(moved.partition())) {
-                topics.add(moved.topicId());
-            }
-        }
-        return topics;
     }
 
     /** Must follow every {@link #update}. Creates the new logs, and lets followers on unfenced brokers join the ISR. */

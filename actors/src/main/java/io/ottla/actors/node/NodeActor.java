@@ -283,7 +283,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         } else if (arrived.update() instanceof MetadataUpdate.EventsCommitted committed) {
             Set<String> deleted = deletedTopics(committed);
             committed.events().forEach(this::replay);
-            if (SettingsChange.in(committed.events())) {
+            if (Changes.concernBrokerSettings(committed.events())) {
                 parts.settings().refresh(image);
             }
             replicas.update(image, committed, registered().isPresent());
