@@ -321,7 +321,7 @@ public final class ConnectNode implements AutoCloseable {
     private synchronized void beginIdentification() {
         if (!identifying && !cluster.isKnown()) {
             identifying = true;
-            jobs.every(
+            jobs.untilSuccess(
                     RETRY_MS, "identification", () -> noteObstacle(() -> cluster.ask(() -> settings.clients(login))));
         }
     }
@@ -338,14 +338,11 @@ public final class ConnectNode implements AutoCloseable {
     private synchronized void beginActivation() {
         if (!activating) {
             activating = true;
-            jobs.every(RETRY_MS, "activation", () -> noteObstacle(this::tryActivation));
+            jobs.untilSuccess(RETRY_MS, "activation", () -> noteObstacle(this::tryActivation));
         }
     }
 
     private void tryActivation() {
-        if (coordinator != null) {
-            return;
-        }
         ClusterClients attempt = settings.clients(login);
         try {
             InternalTopics internalTopics = new InternalTopics(settings, attempt, name());

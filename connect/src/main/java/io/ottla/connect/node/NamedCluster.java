@@ -22,11 +22,8 @@ final class NamedCluster {
         foreign = isNamed;
     }
 
-    /** Asks for the id, unless it is known. Blocks. */
+    /** Asks for the id. Blocks. */
     void ask(Supplier<ClusterClients> connect) {
-        if (isKnown()) {
-            return;
-        }
         try (ClusterClients clients = connect.get();
                 Admin admin = clients.admin("ottla-connect-topics", TIMEOUT)) {
             foreign = !ownId.equals(result(admin.describeCluster().clusterId()));

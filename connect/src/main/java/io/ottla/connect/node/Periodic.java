@@ -15,17 +15,29 @@ final class Periodic implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    synchronized void every(long delayMs, String name, Runnable job) {
-        Thread thread = Threads.daemon("connect-" + name, () -> repeat(delayMs, name, job));
+    void every(long delayMs, String name, Runnable job) {
+        start(name, () -> repeat(delayMs, name, job, false));
+    }
+
+    /** The job's thread ends with its first success. */
+    void untilSuccess(long delayMs, String name, Runnable job) {
+        start(name, () -> repeat(delayMs, name, job, true));
+    }
+
+    private synchronized void start(String name, Runnable loop) {
+        Thread thread = Threads.daemon("connect-" + name, loop);
         threads.add(thread);
         thread.start();
     }
 
-    private void repeat(long delayMs, String name, Runnable job) {
+    private void repeat(long delayMs, String name, Runnable job, boolean once) {
         String lastFailure = "";
         while (!closed) {
             try {
                 job.run();
+                if (once) {
+                    return;
+                }
                 lastFailure = "";
             } catch (RuntimeException e) {
                 String failure = Objects.requireNonNullElse(e.getMessage(), e.toString());
