@@ -39,7 +39,6 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     private @Nullable ProgressLog log;
     private String progressTopicId = "";
     private boolean recovered;
-    private boolean standsAside;
     private @Nullable Consumer<byte[], byte[]> member;
     private @Nullable Share share;
     private @Nullable CopyStream stream;
@@ -67,7 +66,6 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
     void work() {
         flow.reach().interruptibly(() -> {
             if (!leavesWorkToOthers()) {
-                flow.reach().beginsToCopy();
                 copy();
             }
         });
@@ -81,19 +79,21 @@ final class CopyJob extends FlowJob implements ConsumerRebalanceListener {
         }
         if (reason.isEmpty()) {
             flow.problems().clear(NODE);
-        } else if (hasElapsed("members", Duration.ofSeconds(2))) {
-            waitsFor("the group " + settings.taskGroup() + " in " + settings.target);
-            standsAside = TaskWatch.hasMemberThatIsNotCutOff(settings, target);
-            flow.problems().report(NODE, reason.get() + (standsAside ? ", so other processes copy" : ""));
-            if (standsAside && member != null) {
-                throw new KafkaException("another process takes over, because " + reason.get());
-            } else if (standsAside) {
-                watch.measure(Set.of(), Set.of());
-                flow.backlog().works(name, System.currentTimeMillis());
-                recovered = true;
-            }
+            return false;
         }
-        return standsAside;
+        NodeReach.Turn turn = flow.reach().turn();
+        boolean standsAside = turn == NodeReach.Turn.STAND_ASIDE;
+        flow.problems().report(NODE, reason.get() + (standsAside ? ", so other processes copy" : ""));
+        if (standsAside && member != null) {
+            throw new KafkaException("another process takes over, because " + reason.get());
+        } else if (standsAside) {
+            watch.measure(Set.of(), Set.of());
+            flow.backlog().works(name, System.currentTimeMillis());
+            recovered = true;
+        } else if (turn == NodeReach.Turn.WAIT) {
+            waitsFor("the group " + settings.taskGroup() + " in " + settings.target);
+        }
+        return turn != NodeReach.Turn.COPY;
     }
 
     private void copy() {

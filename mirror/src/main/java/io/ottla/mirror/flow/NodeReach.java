@@ -9,35 +9,47 @@ import org.apache.kafka.common.errors.InterruptException;
 /** Whether the node of this process is cut off from a leader, so that its tasks had better run elsewhere. Thread-safe. */
 final class NodeReach {
     private final Set<Thread> working = new HashSet<>();
-    private final Set<Thread> copying = new HashSet<>();
     private Optional<String> cutOff = Optional.empty();
+    private Turn turn = Turn.COPY;
+
+    /** What the tasks of this process do. */
+    enum Turn {
+        COPY,
+        /** The node is cut off, and its group has not yet been asked for a better member. */
+        WAIT,
+        /** The node is cut off, and a member of the group is not. */
+        STAND_ASIDE
+    }
 
     /** What the node cannot reach. */
     synchronized Optional<String> cutOff() {
         return cutOff;
     }
 
-    /** The beginning of a cut interrupts the tasks, because they would wait a minute for each call across it. */
     synchronized void cutOff(Optional<String> now) {
-        if (cutOff.isEmpty() && now.isPresent()) {
-            working.forEach(Thread::interrupt);
+        if (cutOff.isPresent() != now.isPresent()) {
+            change(now.isPresent() ? Turn.WAIT : Turn.COPY);
         }
         cutOff = now;
     }
 
-    /** From now to its end, the step of this thread is that of a member of the group. */
-    synchronized void beginsToCopy() {
-        copying.add(Thread.currentThread());
+    synchronized Turn turn() {
+        return turn;
     }
 
-    synchronized boolean isCopyingWhileCutOff() {
-        return cutOff.isPresent() && !copying.isEmpty();
-    }
-
-    synchronized void interruptCopying() {
+    /** Takes the group's answer. It is void if the cut has ended meanwhile. */
+    synchronized void hasBetterMember(boolean has) {
         if (cutOff.isPresent()) {
-            copying.forEach(Thread::interrupt);
+            change(has ? Turn.STAND_ASIDE : Turn.COPY);
         }
+    }
+
+    /** Tasks that must stop are interrupted, because they would wait a minute for each call across the cut. */
+    private void change(Turn next) {
+        if (turn == Turn.COPY && next != Turn.COPY) {
+            working.forEach(Thread::interrupt);
+        }
+        turn = next;
     }
 
     /** Runs one step of a task. No interrupt outlasts it. */
@@ -52,7 +64,6 @@ final class NodeReach {
         } finally {
             synchronized (this) {
                 working.remove(Thread.currentThread());
-                copying.remove(Thread.currentThread());
                 Thread.interrupted();
             }
         }

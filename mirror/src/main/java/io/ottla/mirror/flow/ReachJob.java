@@ -2,9 +2,8 @@ package io.ottla.mirror.flow;
 
 import io.ottla.mirror.job.Job;
 import java.time.Duration;
-import org.apache.kafka.common.KafkaException;
 
-/** Takes the tasks of a node that is cut off out of their group when a better member joins. A call across the cut would delay that member. */
+/** While the node is cut off, asks whether its tasks can leave their work to another process. They may be stuck in a call across the cut. */
 final class ReachJob extends Job {
     private final Flow flow;
     private final Cluster target;
@@ -16,15 +15,9 @@ final class ReachJob extends Job {
 
     @Override
     protected void step() {
-        if (flow.reach().isCopyingWhileCutOff() && hasElapsed("members", Duration.ofSeconds(2))) {
+        if (flow.reach().cutOff().isPresent() && hasElapsed("members", Duration.ofSeconds(2))) {
             flow.usePlugins();
-            try {
-                if (TaskWatch.hasMemberThatIsNotCutOff(flow.settings(), target)) {
-                    flow.reach().interruptCopying();
-                }
-            } catch (KafkaException unanswered) {
-                // The tasks ask the same coordinator, and report it.
-            }
+            flow.reach().hasBetterMember(TaskWatch.hasMemberThatIsNotCutOff(flow.settings(), target));
         }
     }
 
