@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.admin.Partitions;
 import io.ottla.integration.SmallClusters;
 import io.ottla.server.cli.command.FailureMessages;
@@ -116,13 +117,34 @@ class AdministrationTest {
     void aMoveAlsoPinsThePartitionsThatAreThereAlready() throws Exception {
         create("staying", 1);
         operator.run(0, "cluster balance --unpin staying");
-        String unpinned = operator.run(0, "cluster balance --json");
-        int before = Integer.parseInt(unpinned.replaceAll("(?s).*\"pinnedPartitions\" ?: (\\d+).*", "$1"));
+        int before = pinned();
 
         assertThat(operator.run(0, "partition move staying --nodes 1 --execute"))
                 .contains("there already");
 
         awaitOutput("cluster balance --json", "\"pinnedPartitions\" : " + (before + 1) + ",");
+    }
+
+    @Test
+    void aMoveInTheConsolePinsThemToo() throws Exception {
+        admin.createTopics(List.of(new NewTopic("halves", Map.of(0, List.of(1), 1, List.of(2), 2, List.of(1)))))
+                .all()
+                .get();
+        operator.run(0, "cluster balance --unpin halves");
+        int before = pinned();
+        String choice = "'topic':'halves','partitions':[0,1]";
+        JsonNode plan = operator.call(200, "admin", "moves/plan", "{" + choice + ",'nodes':[1]}");
+        assertThat(plan.path("moves")).hasSize(1);
+
+        operator.call(200, "admin", "moves", "{" + choice + ",'moves':" + plan.path("moves") + "}");
+
+        awaitOutput("partition moves --json", "\"moves\" : [ ]");
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(pinned()).isEqualTo(before + 2));
+    }
+
+    private static int pinned() {
+        String balance = operator.run(0, "cluster balance --json");
+        return Integer.parseInt(balance.replaceAll("(?s).*\"pinnedPartitions\" ?: (\\d+).*", "$1"));
     }
 
     @Test

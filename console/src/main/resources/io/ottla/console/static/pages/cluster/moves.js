@@ -59,10 +59,14 @@ export function moveReplicas(topic) {
       const view = moves.length
         ? h('div.card', null, movesTable('Plan', [...ROUTE, numberColumn('To copy', 'bytes', formatBytes)], moves))
         : notice('good', 'The replicas are there already.');
-      return { moves, view: [view, warnings.map((text) => notice('warning', text))], blocked: moves.length === 0 };
+      return {
+        plan: { moves, topic, partitions: chosen },
+        view: [view, warnings.map((text) => notice('warning', text))],
+        blocked: moves.length === 0,
+      };
     },
-    run: ({ throttle }, { moves }) =>
-      post('moves', { moves, throttle: throttle || null }).then(() => 'The moves have started.'),
+    run: ({ throttle }, { plan }) =>
+      post('moves', { ...plan, throttle: throttle || null }).then(() => 'The moves have started.'),
   });
 }
 
