@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -23,7 +24,8 @@ public final class ConnectLoad implements Load {
     private final Pipeline pipeline;
 
     /** Creates the topic and the connectors. */
-    public ConnectLoad(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, String bootstrap) {
+    public ConnectLoad(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, Workload.Traffic traffic) {
+        String bootstrap = traffic.bootstrap();
         this.cluster = cluster;
         connectors = List.of(topic + "-source", topic + "-sink");
         try {
@@ -37,7 +39,7 @@ public final class ConnectLoad implements Load {
         api(2).create(
                         connectors.get(1),
                         sink.config("tasks.max=2", "consumer.override.isolation.level=read_committed"));
-        pipeline = new Pipeline(number -> source.feed(1), bootstrap, topic, ScriptedConnector.PARTITIONS);
+        pipeline = new Pipeline(number -> source.feed(1), traffic, topic, ScriptedConnector.PARTITIONS);
     }
 
     private ConnectClient api(int node) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.Workload;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -19,14 +20,14 @@ public abstract sealed class CopyLoad implements Load {
     private final Producer<String, String> producer;
     private final Pipeline pipeline;
 
-    private CopyLoad(ClusterOfProcesses cluster, String east, String topic, String bootstrap, String copy) {
+    private CopyLoad(ClusterOfProcesses cluster, String east, String topic, Workload.Traffic traffic, String copy) {
         this.cluster = cluster;
         JavaClients.createTopic(east, topic, 1, Map.of());
         Producer<String, String> own = JavaClients.producer(east, Map.of());
         producer = own;
         pipeline = new Pipeline(
                 number -> JavaClients.get(own.send(new ProducerRecord<>(topic, String.valueOf(number)))),
-                bootstrap,
+                traffic,
                 copy,
                 1);
     }
@@ -39,10 +40,10 @@ public abstract sealed class CopyLoad implements Load {
         private final String bootstrap;
 
         /** Creates the topic and the link, which has the topic's name. */
-        public OfLink(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, String bootstrap) {
-            super(cluster, nodes.east(), topic, bootstrap, topic);
+        public OfLink(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, Workload.Traffic traffic) {
+            super(cluster, nodes.east(), topic, traffic, topic);
             this.topic = topic;
-            this.bootstrap = bootstrap;
+            this.bootstrap = traffic.bootstrap();
             List<Map<String, String>> settings = List.of(
                     Map.of("name", "bootstrap.servers", "value", nodes.east()),
                     Map.of("name", "topics", "value", topic));
@@ -75,8 +76,8 @@ public abstract sealed class CopyLoad implements Load {
         private final String topic;
 
         /** Creates the topic. */
-        public OfFlow(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, String bootstrap) {
-            super(cluster, nodes.east(), topic, bootstrap, "east." + topic);
+        public OfFlow(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, Workload.Traffic traffic) {
+            super(cluster, nodes.east(), topic, traffic, "east." + topic);
             this.east = nodes.east();
             this.topic = topic;
         }

@@ -3,9 +3,9 @@ package io.ottla.multinode.connect;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
-import io.ottla.multinode.harness.Form;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +24,13 @@ import org.awaitility.core.ThrowingRunnable;
 
 /** The two ends of a connector, a link or a flow. One thread feeds its input at a steady pace, and another reads its topic. */
 final class Pipeline implements AutoCloseable {
-    private static final Duration FEED_EVERY = Duration.ofMillis(Form.of(200, 800));
+    private static final Duration USUAL_PAUSE = Duration.ofMillis(200);
     private static final Map<String, Object> READER =
             Map.of("isolation.level", "read_committed", "allow.auto.create.topics", false, "request.timeout.ms", 5_000);
 
     private final String bootstrap;
     private final String topic;
+    private final Duration pause;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
     private final Future<Integer> feeder;
@@ -38,8 +39,9 @@ final class Pipeline implements AutoCloseable {
     private volatile boolean reading = true;
 
     /** {@code feed} gets the numbers from 0 on. */
-    Pipeline(IntConsumer feed, String bootstrap, String topic, int partitions) {
-        this.bootstrap = bootstrap;
+    Pipeline(IntConsumer feed, Workload.Traffic traffic, String topic, int partitions) {
+        this.bootstrap = traffic.bootstrap();
+        this.pause = traffic.pause(USUAL_PAUSE);
         this.topic = topic;
         feeder = threads.submit(() -> feed(feed));
         reader = threads.submit(() -> read(partitions));
@@ -49,7 +51,7 @@ final class Pipeline implements AutoCloseable {
         int count = 0;
         for (; feeding; count++) {
             feed.accept(count);
-            LockSupport.parkNanos(FEED_EVERY.toNanos());
+            LockSupport.parkNanos(pause.toNanos());
         }
         return count;
     }
@@ -60,7 +62,7 @@ final class Pipeline implements AutoCloseable {
                     .mapToObj(number -> new TopicPartition(topic, number))
                     .toList());
             while (reading) {
-                consumer.poll(FEED_EVERY).forEach(record -> read.add(record.value()));
+                consumer.poll(pause).forEach(record -> read.add(record.value()));
             }
         }
     }

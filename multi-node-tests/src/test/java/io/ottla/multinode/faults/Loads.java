@@ -23,10 +23,10 @@ enum Loads {
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
-    STREAMS((stage, topic) -> new WordCountLoad(topic, stage.bootstrap())),
-    CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
-    LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap())),
-    FLOW((stage, topic) -> new CopyLoad.OfFlow(stage.cluster(), stage.unequalNodes(), topic, stage.bootstrap()));
+    STREAMS((stage, topic) -> new WordCountLoad(topic, traffic(stage, false))),
+    CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),
+    LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),
+    FLOW((stage, topic) -> new CopyLoad.OfFlow(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false)));
 
     /** These loads need the plugin, a second cluster or the settings of a flow. */
     static final Set<Loads> ON_UNEQUAL_NODES = Set.of(CONNECT, LINK, FLOW);

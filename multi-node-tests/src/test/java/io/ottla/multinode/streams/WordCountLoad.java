@@ -8,7 +8,9 @@ import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.harness.TlsPorts;
 import io.ottla.multinode.workload.CommittedReader;
 import io.ottla.multinode.workload.Load;
+import io.ottla.multinode.workload.Workload;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -22,6 +24,7 @@ import org.apache.kafka.clients.admin.NewTopic;
  */
 public final class WordCountLoad implements Load {
     private static final int UNCOUNTED_MAX = 50;
+    private static final Duration USUAL_COMMIT_INTERVAL = Duration.ofMillis(100);
 
     private final Peers peers = new Peers();
     private final AtomicLong counted = new AtomicLong();
@@ -34,8 +37,8 @@ public final class WordCountLoad implements Load {
     private boolean passed;
 
     /** Creates the topics, and starts the application. The topic has its lines. */
-    public WordCountLoad(String topic, String bootstrap) {
-        this.bootstrap = bootstrap;
+    public WordCountLoad(String topic, Workload.Traffic traffic) {
+        bootstrap = traffic.bootstrap();
         counts = topic + "-counts";
         for (String name : List.of(topic, counts)) {
             JavaClients.createTopic(
@@ -49,7 +52,7 @@ public final class WordCountLoad implements Load {
                 counts,
                 "application.id=" + topic,
                 "num.stream.threads=1",
-                "commit.interval.ms=500",
+                "commit.interval.ms=" + traffic.pause(USUAL_COMMIT_INTERVAL).toMillis(),
                 "request.timeout.ms=5000",
                 "enable.transactional.statestores=true");
         Stream<String> tls = TlsPorts.settings(bootstrap).entrySet().stream().map(Object::toString);

@@ -57,6 +57,11 @@ public final class Workload implements Load {
             this(bootstrap, rate, true, 1);
         }
 
+        /** For a load whose every step is a transaction or a copy. It slows down less, since it is slow already. */
+        public Duration pause(Duration usual) {
+            return usual.multipliedBy(Math.min(slowdown, 4));
+        }
+
         int tickMs() {
             return SequencedWriter.TICK_MS * slowdown;
         }
