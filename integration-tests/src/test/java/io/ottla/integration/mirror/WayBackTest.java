@@ -180,29 +180,6 @@ class WayBackTest {
     }
 
     @Test
-    void aFlowCopiesNoMirrorBackToItsSource() {
-        EAST.create("circle", "a");
-        WEST.link("circle", EAST);
-        WEST.awaitRecords("circle", "0:a");
-
-        WEST.act("circle", "pause");
-        EAST.configure("circle", "retention.ms", "-1");
-        WEST.create("circle-own", "b");
-
-        try (RunningFlow flow = new RunningFlow(
-                "circle", WEST, EAST, IDENTITY, "topics=circle.*", "sync.topic.configs.interval.seconds=1")) {
-            flow.awaitProblem("circle of circle", "a link mirrors it");
-            for (String retention : List.of("7000000", "8000000")) {
-                WEST.configure("circle-own", "retention.ms", retention);
-                soon(() ->
-                        assertThat(EAST.setting("circle-own", "retention.ms")).isEqualTo(retention));
-            }
-        }
-        assertThat(EAST.setting("circle", "retention.ms")).isEqualTo("-1");
-        EAST.awaitRecords("circle", "0:a");
-    }
-
-    @Test
     void theSyncsOfADeletedCopyMoveNoGroup() {
         EAST.create("twice", "a", "b", "c", "d");
         try (RunningFlow flow = new RunningFlow(

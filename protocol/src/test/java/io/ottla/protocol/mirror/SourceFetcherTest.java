@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -56,6 +57,37 @@ class SourceFetcherTest {
         fetcher.fetch(partition, new FetchFrom(90, 2, 0));
         run(1_000);
         assertThat(((SourceAnswer.Batches) answers.get(0)).tombstonesMs()).hasValue(100);
+    }
+
+    /** A mirror compacts no record that is younger than 30 s, so it must learn of the source's new policy within that time. */
+    @Test
+    void learnsThatTheSourceHasStoppedCompactingWhateverItsLagAndPauses() {
+        for (int seed = 0; seed < 50; seed++) {
+            Random random = new Random(seed);
+            SourcePartition partition = ask(0, 90);
+            boolean compacts = false;
+            long changedMs = nowMs;
+            for (int phase = 0; phase < 10; phase++) {
+                if (phase == 0 || random.nextInt(3) == 0) {
+                    compacts = !compacts;
+                    source.topicSettings =
+                            Map.of("cleanup.policy", compacts ? "compact" : "delete", "delete.retention.ms", "100");
+                    changedMs = nowMs;
+                }
+                long offset = random.nextInt(4) == 0 ? 50 : 90;
+                int pauseMs = random.nextInt(5) == 0 ? random.nextInt(15_000) : random.nextInt(2_000);
+                for (long endMs = nowMs + random.nextInt(40_000); nowMs < endMs; run(pauseMs)) {
+                    fetcher.fetch(partition, new FetchFrom(offset, 2, 0));
+                    run(100);
+                    if (!compacts && nowMs - changedMs >= 30_000) {
+                        assertThat(((SourceAnswer.Batches) answers.get(0)).keepsAll())
+                                .as("seed %d, phase %d", seed, phase)
+                                .isTrue();
+                    }
+                }
+            }
+            fetcher.remove(partition);
+        }
     }
 
     @Test
