@@ -59,7 +59,7 @@ class LinkOperationsTest {
     @Test
     void offsetsWaitForAPausedMirrorUntilTheirOwnTopicFailsOver() {
         EAST.create("held-out");
-        mirror("held", Map.of());
+        WEST.mirror("held", EAST);
         EAST.commit("rewound", "held", new OffsetAndMetadata(1));
         WEST.awaitRounds("held", EAST);
         WEST.actOn("held", "held-out", "pause");
@@ -78,7 +78,7 @@ class LinkOperationsTest {
     @Test
     void offsetsWaitForTheMarkerOfTheirResults() {
         EAST.create("marker-out");
-        mirror("marker", Map.of());
+        WEST.mirror("marker", EAST);
         try (var results = EAST.begin("marker-out", "result")) {
             EAST.commit("marker", 1);
             WEST.awaitLink("marker", "/problems/group offsets", "marker-out-0");
@@ -170,7 +170,7 @@ class LinkOperationsTest {
     void warnsOfAMatchingTopicThatItNeverMirrors() {
         EAST.create("__heartbeat.skips");
 
-        mirror("skips", Map.of("topics", ".*skips"));
+        WEST.mirror("skips", EAST, Map.of("topics", ".*skips"));
 
         WEST.awaitLink("skips", "/warnings/topics", "__heartbeat.skips");
     }
@@ -178,7 +178,7 @@ class LinkOperationsTest {
     @Test
     void aFailoverOfAPausedMirrorNamesTheOffsetsThatWereHeldBack() {
         EAST.create("frozen-out");
-        mirror("frozen", Map.of());
+        WEST.mirror("frozen", EAST);
         WEST.actOn("frozen", "frozen-out", "pause");
         EAST.write("frozen-out", "result");
         EAST.commit("frozen", 1);
@@ -196,7 +196,7 @@ class LinkOperationsTest {
     @Test
     void aPromoteAndASettingCopyOffsetsThatAreAhead() {
         EAST.create("ahead-out");
-        mirror("ahead", Map.of("consumer.offset.hold.back", "false"));
+        WEST.mirror("ahead", EAST, Map.of("consumer.offset.hold.back", "false"));
         WEST.actOn("ahead", "ahead-out", "pause");
         EAST.write("ahead-out", "result");
         EAST.commit("ahead", 0);
@@ -215,7 +215,7 @@ class LinkOperationsTest {
     void aPromoteWaitsForAGroupThatHasMembersHere() {
         EAST.create("members-other", "a");
         EAST.create("members-moved", "a");
-        mirror("members", Map.of());
+        WEST.mirror("members", EAST);
         try (var member = WEST.clients.consumer("test", Map.of("group.id", "members"))) {
             member.subscribe(List.of("members-moved"));
             soon(() -> {
@@ -243,7 +243,7 @@ class LinkOperationsTest {
 
     @Test
     void aResetAtTheSourceArrivesAfterARestartAndAGroupThatReadsAheadStays() {
-        mirror("reset", Map.of());
+        WEST.mirror("reset", EAST);
         EAST.write("reset", "b", "c");
         EAST.commit("reset", 3);
         EAST.commit("reader", "reset", new OffsetAndMetadata(1));
@@ -279,7 +279,7 @@ class LinkOperationsTest {
 
     @Test
     void aPausedMirrorCountsTheSourcesNewPartitionsAndHasNoLagGauge() {
-        mirror("grown", Map.of());
+        WEST.mirror("grown", EAST);
         soon(() -> assertThat(WEST.metrics()).contains("ottla_mirror_lag_records{link=\"grown\""));
         WEST.act("grown", "pause");
         result(EAST.admin
@@ -329,7 +329,7 @@ class LinkOperationsTest {
 
     @Test
     void aKeptRetentionHoldsInBothDirections() {
-        mirror("kept", Map.of("ottla.mirror.keep", "retention.ms"));
+        WEST.mirror("kept", EAST, Map.of("ottla.mirror.keep", "retention.ms"));
         WEST.configure("kept", "retention.ms", "-1");
         result(EAST.admin
                 .deleteRecords(Map.of(new TopicPartition("kept", 0), RecordsToDelete.beforeOffset(1)))
@@ -347,7 +347,7 @@ class LinkOperationsTest {
 
     @Test
     void afterAFailoverOfAllTopicsANewOneAtTheOldSourceIsNoMirror() {
-        mirror("all", Map.of());
+        WEST.mirror("all", EAST);
         Map<String, String> all = Map.of("mirror_topic_name_pattern", ".*");
         json(WEST.send("POST", LINKS + "/all/mirrors:failover", all));
         assertThat(WEST.get(LINKS + "/all").path("finds_topics").asBoolean(true))
@@ -370,7 +370,7 @@ class LinkOperationsTest {
     @ValueSource(strings = {"promote", "failover"})
     void aCommandOnAllTopicsNamesOneThatHasNoMirrorYet(String command) {
         String link = "unseen-" + command;
-        mirror(link, Map.of("sync.interval.ms", "600000"));
+        WEST.mirror(link, EAST, Map.of("sync.interval.ms", "600000"));
         EAST.create(link + "-late", "a");
 
         JsonNode results = json(WEST.send(
@@ -381,7 +381,7 @@ class LinkOperationsTest {
 
     @Test
     void oneCallSwapsTheDirectionAndAnotherSwapsItBackPaused() {
-        mirror("swap", Map.of());
+        WEST.mirror("swap", EAST);
         assertThat(WEST.send(
                                 "POST",
                                 LINKS + "/swap/mirrors:reverse-and-start-mirror",
@@ -406,7 +406,7 @@ class LinkOperationsTest {
 
     @Test
     void aLostSourceIsAStallThatOutlastsARestartAndEndsWithProgress() {
-        mirror("stall", Map.of());
+        WEST.mirror("stall", EAST);
         String address = LINKS + "/stall/configs/bootstrap.servers";
         json(WEST.send("PUT", address, Map.of("value", WEST.cluster.bootstrapServers())));
         WEST.awaitStatus("stall", "/stalled/reason", "belongs to cluster");
@@ -428,12 +428,5 @@ class LinkOperationsTest {
         json(WEST.send("PUT", address, Map.of("value", EAST.cluster.bootstrapServers())));
         soon(() ->
                 assertThat(WEST.get(LINKS + "/stall").path("stalled").isNull()).isTrue());
-    }
-
-    private static void mirror(String name, Map<String, String> settings) {
-        EAST.create(name, "a");
-        json(WEST.tryLink(name, EAST, "", settings));
-        WEST.awaitRecords(name, "0:a");
-        WEST.awaitStatus(name, "/state", "MIRRORING");
     }
 }

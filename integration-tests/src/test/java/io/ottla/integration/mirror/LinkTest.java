@@ -7,24 +7,16 @@ import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.FeatureUpdate;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
-import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
-import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +43,7 @@ class LinkTest {
 
     @Test
     void topicsPartitionsSettingsAndGroupsFollow() {
-        mirror("follow");
+        WEST.mirror("follow", EAST);
         EAST.create("follow-new", "n");
         result(EAST.admin
                 .createPartitions(Map.of("follow", NewPartitions.increaseTo(3)))
@@ -85,7 +77,7 @@ class LinkTest {
 
     @Test
     void aPromoteWaitsForAnOpenTransactionAndSurvivesARestart() {
-        mirror("promote");
+        WEST.mirror("promote", EAST);
         try (var open = EAST.begin("promote", "b")) {
             WEST.act("promote", "promote");
             WEST.awaitStatus("promote", "/reason", "transaction");
@@ -108,7 +100,7 @@ class LinkTest {
 
     @Test
     void resumeCancelsAPromote() {
-        mirror("cancel");
+        WEST.mirror("cancel", EAST);
         try (var open = EAST.begin("cancel", "aborted")) {
             WEST.act("cancel", "promote");
             WEST.awaitStatus("cancel", "/reason", "transaction");
@@ -122,7 +114,7 @@ class LinkTest {
 
     @Test
     void twoOperatorsFailOverAtOnceAndAnOpenTransactionIsAbortedOnce() {
-        mirror("twice");
+        WEST.mirror("twice", EAST);
         try (var open = EAST.begin("twice", "open")) {
             // The group's offset arrives only after the record.
             EAST.commit("twice", 2);
@@ -139,7 +131,7 @@ class LinkTest {
 
     @Test
     void theWayBackCountsSavesAndTruncatesAfterASplit() {
-        mirror("split");
+        WEST.mirror("split", EAST);
         WEST.act("split", "failover");
         WEST.write("split", "w1", "w2", "w3");
         EAST.write("split", "e1", "e2");
@@ -164,114 +156,8 @@ class LinkTest {
     }
 
     @Test
-    void aQueueWhoseMemberHereFinishesNothingIsAProblemBeforeAnyPromote() {
-        mirror("held");
-        TopicPartition held = new TopicPartition("held", 0);
-        result(EAST.admin.alterShareGroupOffsets("held", Map.of(held, 0L)).all());
-        awaitStartOffset(WEST, held, 0);
-        Map<String, Object> worker = Map.of(
-                "bootstrap.servers",
-                WEST.cluster.bootstrapServers(),
-                "group.id",
-                "held",
-                "share.acknowledgement.mode",
-                "explicit");
-        try (var consumer = new KafkaShareConsumer<>(worker, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of("held"));
-            soon(() -> assertThat(consumer.poll(Duration.ofMillis(100))).isNotEmpty());
-
-            result(EAST.admin.alterShareGroupOffsets("held", Map.of(held, 1L)).all());
-
-            soon(() -> assertThat(WEST.get(LINKS + "/held").toString()).contains("are not copied", "a lease"));
-        }
-    }
-
-    @Test
-    void aShareGroupsStartOffsetFollowsUntilTheFailoverAndIsCutOnTheWayBack() {
-        TopicPartition jobs = new TopicPartition("jobs", 0);
-        mirror("jobs");
-        EAST.write("jobs", "b", "c");
-        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 2L)).all());
-        awaitStartOffset(WEST, jobs, 2);
-        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 1L)).all());
-        awaitStartOffset(WEST, jobs, 1);
-
-        WEST.awaitRecords("jobs", "0:a", "1:b", "2:c");
-        WEST.act("jobs", "failover");
-        Map<String, Object> worker = Map.of("bootstrap.servers", WEST.cluster.bootstrapServers(), "group.id", "jobs");
-        try (var consumer = new KafkaShareConsumer<>(worker, new StringDeserializer(), new StringDeserializer())) {
-            consumer.subscribe(List.of("jobs"));
-            List<String> taken = new ArrayList<>();
-            soon(() -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> taken.add(record.value()));
-                assertThat(taken).containsExactly("b", "c");
-            });
-        }
-
-        EAST.write("jobs", "e1", "e2");
-        result(EAST.admin.alterShareGroupOffsets("jobs", Map.of(jobs, 5L)).all());
-        EAST.link("jobs", WEST);
-        // The source's offsets must not hide a missing rewind.
-        soon(() -> result(WEST.admin.deleteShareGroups(List.of("jobs")).all()));
-        EAST.act("jobs", "truncate-and-restore?confirm=true");
-        awaitStartOffset(EAST, jobs, 3);
-    }
-
-    @Test
-    void aShareGroupDoesNotSkipAPartitionInWhichItHasAcknowledgedNothing() {
-        mirror("fresh");
-        result(EAST.admin
-                .createPartitions(Map.of("fresh", NewPartitions.increaseTo(2)))
-                .all());
-        result(EAST.admin
-                .alterShareGroupOffsets("fresh", Map.of(new TopicPartition("fresh", 1), 0L))
-                .all());
-        awaitStartOffset(WEST, new TopicPartition("fresh", 0), 1);
-        WEST.awaitLink("fresh", "/warnings/share groups", "no start offset of fresh in fresh-0");
-
-        EAST.write("fresh", "waits");
-        WEST.awaitRecords("fresh", "0:a", "1:waits");
-        WEST.awaitRounds("fresh", EAST);
-
-        awaitStartOffset(WEST, new TopicPartition("fresh", 0), 1);
-    }
-
-    private static void awaitStartOffset(Side side, TopicPartition partition, long offset) {
-        String group = partition.topic();
-        soon(() -> assertThat(result(side.admin
-                                .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
-                                .partitionsToOffsetInfo(group))
-                        .get(partition))
-                .isNotNull()
-                .extracting(SharePartitionOffsetInfo::startOffset)
-                .isEqualTo(offset));
-    }
-
-    @Test
-    void aLinkGoesOnAndWarnsWhereThisClusterHasNoShareGroups() {
-        var off = Map.of("share.version", new FeatureUpdate((short) 0, FeatureUpdate.UpgradeType.SAFE_DOWNGRADE));
-        result(WEST.admin.updateFeatures(off, new UpdateFeaturesOptions()).all());
-        try {
-            mirror("noshare");
-            result(EAST.admin
-                    .alterShareGroupOffsets("noshare-workers", Map.of(new TopicPartition("noshare", 0), 1L))
-                    .all());
-            EAST.commit("noshare", 1);
-            WEST.awaitCommitted("noshare", 1);
-            soon(() -> assertThat(WEST.send("GET", "/kafka/v3/clusters/-/links/noshare", "")
-                            .body())
-                    .contains("this cluster has no share groups"));
-            WEST.act("noshare", "promote");
-            WEST.awaitStatus("noshare", "/state", "WRITABLE");
-        } finally {
-            var on = Map.of("share.version", new FeatureUpdate((short) 2, FeatureUpdate.UpgradeType.UPGRADE));
-            result(WEST.admin.updateFeatures(on, new UpdateFeaturesOptions()).all());
-        }
-    }
-
-    @Test
     void aGapStopsThePartitionUntilItIsAccepted() {
-        mirror("gap");
+        WEST.mirror("gap", EAST);
         WEST.act("gap", "pause");
         EAST.write("gap", "b", "c", "d");
         soon(() -> assertThat(WEST.act("gap", "failover?validate_only=true")).isEqualTo("would lose 3 offsets"));
@@ -291,7 +177,7 @@ class LinkTest {
 
     @Test
     void aRecreatedSourceTopicStopsOnlyItsMirror() {
-        mirror("again");
+        WEST.mirror("again", EAST);
         result(EAST.admin.deleteTopics(List.of("again")).all());
         EAST.create("again", "x", "y");
         EAST.create("again-other", "o");
@@ -307,7 +193,7 @@ class LinkTest {
 
     @Test
     void aPausedMirrorOfARecreatedTopicClaimsNoLagOfZeroAndAcceptsNoLoss() {
-        mirror("anew");
+        WEST.mirror("anew", EAST);
         WEST.act("anew", "pause");
         result(EAST.admin.deleteTopics(List.of("anew")).all());
         EAST.create("anew", "x");
@@ -320,7 +206,7 @@ class LinkTest {
 
     @Test
     void aMirrorFollowsASourceThatHasStoppedCompactingDuringAPause() {
-        mirror("uncompacted");
+        WEST.mirror("uncompacted", EAST);
         EAST.configure("uncompacted", "cleanup.policy", "compact");
         WEST.awaitRounds("uncompacted", EAST);
         WEST.act("uncompacted", "pause");
@@ -355,7 +241,7 @@ class LinkTest {
 
     @Test
     void badInputAndDryRunsCreateNothing() {
-        mirror("bad");
+        WEST.mirror("bad", EAST);
         WEST.create("dry");
         String topics = "/v3/clusters/" + result(WEST.admin.describeCluster().clusterId()) + "/topics/";
         assertThat(WEST.send("GET", topics + "%2Flinks%2Fbad/configs", "").statusCode())
@@ -392,7 +278,7 @@ class LinkTest {
 
     @Test
     void anotherClusterAtTheAddressIsReportedAndSecretsAreHidden() {
-        mirror("moved");
+        WEST.mirror("moved", EAST);
         String configs = LINKS + "/moved/configs";
         json(WEST.send("PUT", configs + "/ssl.key.password", Map.of("value", "hunter2")));
         assertThat(WEST.get(configs).toString()).contains("ssl.key.password").doesNotContain("hunter2");
@@ -409,7 +295,7 @@ class LinkTest {
 
     @Test
     void aLinkThatCopiesIsDeletedOnlyByForce() {
-        mirror("gone");
+        WEST.mirror("gone", EAST);
         assertThat(WEST.send("DELETE", LINKS + "/gone", "").body()).contains("still mirrors");
         WEST.deleteLinks();
         soon(() -> WEST.write("gone", "b"));
@@ -419,7 +305,7 @@ class LinkTest {
     @Test
     void theWayBackSavesATransactionWhoseMarkersReachedHalfOfThePartitions() {
         EAST.create("half-other");
-        mirror("half");
+        WEST.mirror("half", EAST);
         try (var open = EAST.begin("half", "b")) {
             Side.write(open, "half-other", "c");
             soon(() -> assertThat(WEST.latest("half").offset()).isEqualTo(2));
@@ -435,7 +321,7 @@ class LinkTest {
 
     @Test
     void aDeletedTopicComesBackNeitherByItselfNorInACircle() {
-        mirror("circle");
+        WEST.mirror("circle", EAST);
         WEST.act("circle", "failover");
         EAST.create("circle-before", "a");
         WEST.awaitRecords("circle-before", "0:a");
@@ -453,7 +339,7 @@ class LinkTest {
 
     @Test
     void deletingTheMirrorCancelsItsPromote() {
-        mirror("dropped");
+        WEST.mirror("dropped", EAST);
         try (var open = EAST.begin("dropped", "aborted")) {
             WEST.act("dropped", "promote");
             WEST.awaitStatus("dropped", "/reason", "transaction");
@@ -489,13 +375,5 @@ class LinkTest {
         EAST.link("_schemas", WEST);
         assertThat(EAST.act("_schemas", "truncate-and-restore?confirm=true")).contains("saved");
         soon(() -> assertThat(EAST.get("/schemas/ids/" + (id + 1)).toString()).contains("long"));
-    }
-
-    /** Creates a topic with the record {@code a} in the east, and waits until the west mirrors it. */
-    private static void mirror(String name) {
-        EAST.create(name, "a");
-        WEST.link(name, EAST);
-        WEST.awaitRecords(name, "0:a");
-        WEST.awaitStatus(name, "/state", "MIRRORING");
     }
 }

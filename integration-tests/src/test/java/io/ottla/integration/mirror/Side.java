@@ -124,6 +124,18 @@ final class Side implements AutoCloseable {
         return json(tryLink(name, source, "", Map.of())).path("data");
     }
 
+    /** Creates a topic with the record {@code a} at the source, and waits until a link of its name mirrors it. */
+    void mirror(String name, Side source) {
+        mirror(name, source, Map.of());
+    }
+
+    void mirror(String name, Side source, Map<String, String> settings) {
+        source.create(name, "a");
+        json(tryLink(name, source, "", settings));
+        awaitRecords(name, "0:a");
+        awaitStatus(name, "/state", "MIRRORING");
+    }
+
     /** The result of an action on the topic that has the link's name. */
     JsonNode attempt(String name, String action) {
         return attempt(name, name, action);

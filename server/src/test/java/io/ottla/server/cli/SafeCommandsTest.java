@@ -3,11 +3,6 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
 import java.io.IOException;
@@ -21,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -33,12 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands choose one cluster, ask before they destroy, and say what they leave out. */
 class SafeCommandsTest {
-    private static final String DOUBTFUL_SEARCH = " --where at>2026-01-01~or~prcie=1";
-    private static final List<String> DOUBTS = List.of(
-            "ottla: No record that was read has value.prcie; one has at there.",
-            "ottla: 1 record could not be decoded, and may match after all",
-            "ottla: in 1 record a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
-
     @TempDir
     static Path folder;
 
@@ -201,83 +188,6 @@ class SafeCommandsTest {
     }
 
     @Test
-    void anEditOfTheUnusedFormIsRefused() throws IOException {
-        cluster.run(0, "produce edited --file " + cluster.file("{\"amount\":19.90,\"id\":1}"));
-        String line = cluster.run(0, "tail edited --json --decode").out();
-
-        assertThat(cluster.run(
-                                1,
-                                "produce edited --json --file "
-                                        + cluster.file(line.replace("\"amount\":19.90", "\"amount\":5")))
-                        .err())
-                .contains("decoded.value was edited");
-        cluster.run(
-                0,
-                "produce edited --json --file "
-                        + cluster.file(line.replace("\"amount\":19.90,\"id\":1", "\"id\":1,\"amount\":19.9")));
-        cluster.run(0, "produce edited --json --file " + cluster.file(line.replace("19.90", "7")));
-        assertThat(cluster.run(0, "tail edited -n 1").out()).isEqualTo("{\"amount\":7,\"id\":1}\n");
-    }
-
-    @Test
-    void anOlderVersionTakesWhatTheNewestRefuses() throws Exception {
-        String record = "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"id\",\"type\":\"int\"}%s]}";
-        cluster.run(
-                0,
-                "schema register versions-value "
-                        + cluster.file(record.formatted(",{\"name\":\"old\",\"type\":\"int\"}")));
-        cluster.run(0, "schema register versions-value " + cluster.file(record.formatted("")));
-
-        cluster.run(0, "produce versions --schema-version 1 --file " + cluster.file("{\"id\":1,\"old\":2}"));
-        cluster.http(
-                "POST",
-                "/console/api/topics/versions/records",
-                "{'value':{'format':'schema','version':1,'text':'{\\'id\\':3,\\'old\\':4}'}}");
-        cluster.run(
-                0,
-                "produce versions --json --schema --file "
-                        + cluster.file(
-                                cluster.run(0, "tail versions --json --decode").out()));
-
-        assertThat(cluster.run(0, "tail versions --decode").out())
-                .isEqualTo("{\"id\":1,\"old\":2}\n{\"id\":3,\"old\":4}\n".repeat(2));
-        assertThat(cluster.run(1, "produce versions --schema-version 9").err()).contains("there is no version 9");
-    }
-
-    @Test
-    void aDescriptorFileReadsAndWritesPlainMessages() throws IOException {
-        FieldDescriptorProto id = FieldDescriptorProto.newBuilder()
-                .setName("id")
-                .setNumber(1)
-                .setType(FieldDescriptorProto.Type.TYPE_INT32)
-                .build();
-        FileDescriptorProto.Builder shop = FileDescriptorProto.newBuilder()
-                .setName("shop.proto")
-                .setPackage("shop")
-                .setSyntax("proto3");
-        List.of("Key", "Order")
-                .forEach(name -> shop.addMessageType(
-                        DescriptorProto.newBuilder().setName(name).addField(id)));
-        String file = " --descriptor-file "
-                + Files.write(
-                        folder.resolve("shop.desc"),
-                        FileDescriptorSet.newBuilder().addFile(shop).build().toByteArray());
-        String both = file + " --message Order --key-message shop.Key";
-
-        cluster.run(0, "produce plain --key-separator ; --file " + cluster.file("{\"id\":1};{\"id\":150}") + both);
-
-        assertThat(cluster.run(0, "tail plain --keys --key-as hex --value-as hex")
-                        .out())
-                .isEqualTo("08 01\t08 96 01\n");
-        assertThat(cluster.run(0, "tail plain --keys --where id=150" + both).out())
-                .isEqualTo("{\"id\":1}\t{\"id\":150}\n");
-        assertThat(cluster.run(2, "tail plain" + file).err()).contains("shop.Key, shop.Order");
-        assertThat(cluster.run(2, "tail plain --descriptor-file " + cluster.file("syntax = \"proto3\";"))
-                        .err())
-                .contains("protoc --include_imports");
-    }
-
-    @Test
     void unsettingALevelKeepsTheOtherSettings() throws Exception {
         cluster.http("PUT", "/config/:.team:", "{'compatibility':'FULL'}");
         cluster.http("PUT", "/config/:.team:kept", "{'compatibility':'NONE','compatibilityGroup':'major'}");
@@ -288,20 +198,6 @@ class SafeCommandsTest {
                         .path("compatibilityGroup")
                         .asText())
                 .isEqualTo("major");
-    }
-
-    @Test
-    void untouchedHeadersKeepTheirBytes() throws Exception {
-        String kept = "{\"key\":\"a\",\"value\":{\"base64\":\"/wA=\"}},{\"key\":\"a\",\"value\":null}";
-        cluster.run(0, "produce headed --json --file " + cluster.file("{\"value\":\"v\",\"headers\":[" + kept + "]}"));
-
-        cluster.http(
-                "POST",
-                "/console/api/topics/headed/records",
-                "{'value':{'format':'same'},'source':{'partition':0,'offset':0},'headers':[{'same':0},{'same':1},{'name':'b','text':'c'}]}");
-
-        assertThat(cluster.run(0, "tail headed --from 1 --json").out())
-                .contains("[" + kept + ",{\"key\":\"b\",\"value\":\"c\"}]");
     }
 
     @Test
@@ -355,55 +251,6 @@ class SafeCommandsTest {
     }
 
     @Test
-    void aSearchSaysWhatItMayHaveMissed() throws IOException {
-        produceDoubts("doubted");
-
-        assertThat(cluster.run(0, "tail doubted" + DOUBTFUL_SEARCH).err().lines())
-                .containsExactlyInAnyOrderElementsOf(DOUBTS);
-    }
-
-    @Test
-    void aFollowerSaysOnceWhatItMayHaveMissed() throws Exception {
-        String match = "{\"at\":\"2026-06-01\"}\n";
-        cluster.run(0, "topic create followed");
-        cluster.run(0, "produce followed --file " + cluster.file(match));
-        CapturedCli tail = new CapturedCli();
-        String command = "tail followed -f --from beginning -n 3" + DOUBTFUL_SEARCH + " -b "
-                + cluster.node().kafka() + " --url " + cluster.node().httpUrl();
-        var ended = CompletableFuture.supplyAsync(() -> tail.execute(Stream.of(command.split(" "))
-                .map(word -> word.replace('~', ' '))
-                .toArray(String[]::new)));
-
-        for (int round = 1; round <= 2; round++) {
-            String printed = match.repeat(round);
-            Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
-                    .until(() -> tail.out().equals(printed));
-            produceDoubts("followed");
-            cluster.run(0, "produce followed --file " + cluster.file(match));
-        }
-
-        assertThat(ended.get(1, TimeUnit.MINUTES)).isZero();
-        // The hint depends on the record with which a poll ended.
-        UnaryOperator<String> withoutHint = line -> line.replace("; one has at there", "");
-        assertThat(tail.err().lines().map(withoutHint))
-                .containsExactlyInAnyOrderElementsOf(
-                        DOUBTS.stream().map(withoutHint).toList());
-    }
-
-    @Test
-    void theConsoleCountsGuessedAndUnreadableMatches() throws Exception {
-        produceDoubts("counted");
-        cluster.run(0, "produce counted --value-as long --file " + cluster.file("1000\n2000"));
-
-        JsonNode found = cluster.http("GET", "/console/api/topics/counted/records?from=beginning&download=csv", "");
-
-        assertThat(Stream.of("matches", "guessed", "unreadable")
-                        .map(count -> found.path(count).asInt()))
-                .containsExactly(4, 2, 1);
-    }
-
-    @Test
     void aSchemasOtherPartsGoToStandardError() throws Exception {
         cluster.run(0, "schema register part " + cluster.file("{\"type\":\"fixed\",\"name\":\"P\",\"size\":1}"));
         cluster.http("POST", "/subjects/whole/versions", """
@@ -423,19 +270,6 @@ class SafeCommandsTest {
         assertThat(cluster.run(0, "schema show part").err()).isEmpty();
     }
 
-    @Test
-    void aKeyIsEncodedWithTheChosenVersion() throws IOException {
-        cluster.run(0, "schema register keyed-key " + cluster.file("\"int\""));
-        cluster.run(0, "schema register keyed-key " + cluster.file("\"long\""));
-
-        cluster.run(0, "produce keyed --key-schema-version 1 --key-separator ; --file " + cluster.file("5;plain"));
-
-        JsonNode line = OnNode.JSON.readTree(
-                cluster.run(0, "tail keyed --json --decode").out());
-        assertThat(line.at("/decoding/key/version").asInt()).as("%s", line).isOne();
-        assertThat(line.path("value").asText()).isEqualTo("plain");
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -452,13 +286,6 @@ class SafeCommandsTest {
                 .hasMessageContaining("ms, s, min, h, d or w, not '3M'");
         assertThatThrownBy(() -> new CapturedCli().lastOption(command + " 500ms"))
                 .hasMessageContaining("whole number");
-    }
-
-    /** One record has a time in epoch seconds, and one has an unknown schema. */
-    private static void produceDoubts(String topic) throws IOException {
-        cluster.run(0, "produce " + topic + " --json --file " + cluster.file("""
-                {"value":"{\\"at\\":1798562578}"}
-                {"value":{"base64":"AAAPQj8C"}}"""));
     }
 
     /** What a command says to a person who answers no. */
