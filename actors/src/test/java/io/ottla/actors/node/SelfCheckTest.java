@@ -389,7 +389,9 @@ class SelfCheckTest {
             hangs.complete(true);
             diskWorks.join();
         });
-        parts.disks().checkpoint();
+        // A call to the second disk would look hung too, because the test's time passes at once.
+        DiskOfNode disk = parts.disks().find(Path.of("/first")).orElseThrow();
+        disk.threads().disk().execute(disk.work()::checkpoint);
         hangs.join();
     }
 
