@@ -173,6 +173,28 @@ class FlowFaultsTest {
     }
 
     @Test
+    void aProcessThatStandsAsideClaimsNoLagOfZeroOnceItsGroupIsSilent() {
+        EAST.create("aside", "a");
+        try (Side target = new Side();
+                RunningFlow cut = new RunningFlow("aside", EAST, target)) {
+            try (RunningFlow other = new RunningFlow("aside", EAST, target)) {
+                awaitValues(target, "aside.aside", "a");
+                cut.cutOff(Optional.of("no broker 2"));
+                cut.awaitProblem("node", "so other processes copy");
+                cut.awaitCaughtUp("node");
+                soon(() -> assertThat(other.metric("lag_records")).containsExactly(0.0));
+
+                target.cluster.stopBroker(1);
+
+                cut.awaitStall("waits for the group");
+                soon(() -> assertThat(cut.report().lag()).isNull());
+                assertThat(cut.status().get("node")).isEqualTo("no broker 2");
+                target.cluster.startAll();
+            }
+        }
+    }
+
+    @Test
     void membersWithDifferentTopicsSaySo() {
         try (RunningFlow first = new RunningFlow("teams", EAST, WEST)) {
             try (RunningFlow second = new RunningFlow("teams", EAST, WEST, "topics=teams-two")) {

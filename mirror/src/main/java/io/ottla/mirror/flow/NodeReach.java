@@ -15,7 +15,7 @@ final class NodeReach {
     /** What the tasks of this process do. */
     enum Turn {
         COPY,
-        /** The node is cut off, and its group has not yet been asked for a better member. */
+        /** The node is cut off, and does not know whether its group has a better member. */
         WAIT,
         /** The node is cut off, and a member of the group is not. */
         STAND_ASIDE
@@ -41,6 +41,13 @@ final class NodeReach {
     synchronized void hasBetterMember(boolean has) {
         if (cutOff.isPresent()) {
             change(has ? Turn.STAND_ASIDE : Turn.COPY);
+        }
+    }
+
+    /** The group does not answer, so the better member may have gone. A task that copies goes on. */
+    synchronized void unanswered() {
+        if (turn == Turn.STAND_ASIDE) {
+            change(Turn.WAIT);
         }
     }
 

@@ -166,7 +166,7 @@ final class Takeover {
                 .toList();
     }
 
-    /** The brokers that coordinate transactions; empty if one is missing, or the flow may not know. */
+    /** The brokers that coordinate transactions; empty if one is missing. */
     private Optional<Set<Integer>> coordinators() {
         String name = Topic.TRANSACTION_STATE_TOPIC_NAME;
         try {
@@ -181,7 +181,8 @@ final class Takeover {
         } catch (UnknownTopicOrPartitionException neverUsed) {
             return Optional.of(Set.of());
         } catch (AuthorizationException denied) {
-            return Optional.empty();
+            throw new KafkaException("a broker of " + settings.target
+                    + " does not answer; to go on without it, the flow needs DESCRIBE on the topic " + name);
         }
     }
 }
