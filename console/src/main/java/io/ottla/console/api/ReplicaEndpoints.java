@@ -24,7 +24,7 @@ record ReplicaEndpoints(Backend backend) {
                 ChangeRequest.post(backend, "/moves/plan", "Plan the moves of a topic's replicas", this::plan)
                         .taking("ConsoleMoveWish")
                         .answering("ConsoleMovePlan"),
-                ChangeRequest.post(backend, "/moves", "Start the moves of a plan", this::start)
+                ChangeRequest.post(backend, "/moves", "Start the moves of a plan", ReplicaEndpoints::start)
                         .taking("ConsoleMovePlan"),
                 ChangeRequest.post(backend, "/moves/cancel", "Take back the running moves of a topic", this::cancel)
                         .taking("ConsolePartitionChoice"),
@@ -50,7 +50,7 @@ record ReplicaEndpoints(Backend backend) {
                         request.numbers("replicas")));
     }
 
-    private Object start(Admin admin, ChangeRequest request) {
+    private static Object start(Admin admin, ChangeRequest request) {
         List<Moves.Move> plan = request.objects("moves").stream()
                 .map(move -> new Moves.Move(
                         move.text("topic"), move.number("partition"), move.numbers("from"), move.numbers("to"), 0))
@@ -58,12 +58,7 @@ record ReplicaEndpoints(Backend backend) {
         if (plan.isEmpty() || plan.stream().anyMatch(move -> move.to().isEmpty())) {
             throw HttpError.of(400, "The field moves must list moves, each with replicas to move to");
         }
-        Moves moves = new Moves(admin);
-        Long rate = rate(request);
-        if (request.has("topic")) {
-            moves.pin(topic(request), request.numbers("partitions"), plan);
-        }
-        moves.start(plan, rate);
+        new Moves(admin).start(plan, rate(request));
         return ChangeRequest.DONE;
     }
 

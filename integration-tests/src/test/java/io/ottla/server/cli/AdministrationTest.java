@@ -132,11 +132,11 @@ class AdministrationTest {
                 .get();
         operator.run(0, "cluster balance --unpin halves");
         int before = pinned();
-        String choice = "'topic':'halves','partitions':[0,1]";
-        JsonNode plan = operator.call(200, "admin", "moves/plan", "{" + choice + ",'nodes':[1]}");
-        assertThat(plan.path("moves")).hasSize(1);
+        JsonNode plan = operator.call(200, "admin", "moves/plan", "{'topic':'halves','partitions':[0,1],'nodes':[1]}");
+        assertThat(plan.path("moves").findValuesAsText("partition")).containsExactly("1");
+        assertThat(plan.path("pins").findValuesAsText("partition")).containsExactly("0");
 
-        operator.call(200, "admin", "moves", "{" + choice + ",'moves':" + plan.path("moves") + "}");
+        operator.call(200, "admin", "moves", "{'moves':[" + plan.at("/moves/0") + "," + plan.at("/pins/0") + "]}");
 
         awaitOutput("partition moves --json", "\"moves\" : [ ]");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(pinned()).isEqualTo(before + 2));

@@ -57,8 +57,14 @@ public final class MovePlanner {
         }
     }
 
-    /** The moves of those partitions that would change, and the guarantees that they give up. */
-    public record Plan(List<Moves.Move> moves, List<String> warnings) {}
+    /**
+     * What would happen.
+     *
+     * @param moves those of the partitions that would change
+     * @param pins moves that change nothing, for the whole partitions that are there already; they keep the balancer away
+     * @param warnings the guarantees that the moves give up
+     */
+    public record Plan(List<Moves.Move> moves, List<Moves.Move> pins, List<String> warnings) {}
 
     /** A planner that acts with this client's rights. */
     public MovePlanner(Admin admin) {
@@ -80,6 +86,7 @@ public final class MovePlanner {
         ReplicaChoice choice = new ReplicaChoice(sites, all);
         Map<TopicPartition, Map<Integer, Long>> sizes = directories.sizes();
         List<Moves.Move> moves = new ArrayList<>();
+        List<Moves.Move> pins = new ArrayList<>();
         for (TopicPartitionInfo partition : chosen) {
             TopicPartition name = new TopicPartition(wish.topic(), partition.partition());
             if (moving.contains(name)) {
@@ -101,9 +108,11 @@ public final class MovePlanner {
                         from,
                         to,
                         arriving * Moves.largest(sizes.getOrDefault(name, Map.of()))));
+            } else if (partition.isr().size() == from.size()) {
+                pins.add(new Moves.Move(name.topic(), name.partition(), from, to, 0));
             }
         }
-        return new Plan(moves, warnings(wish.topic(), moves));
+        return new Plan(moves, pins, warnings(wish.topic(), moves));
     }
 
     private List<String> warnings(String topic, List<Moves.Move> moves) {

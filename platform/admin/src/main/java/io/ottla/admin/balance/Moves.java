@@ -7,11 +7,9 @@ import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -23,7 +21,6 @@ import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -61,7 +58,7 @@ public final class Moves {
         this.admin = admin;
     }
 
-    /** Starts the moves of a plan, unless a partition has changed since. {@code throttle} is in bytes a second. */
+    /** Starts the moves and pins of a plan, unless a partition has changed since. {@code throttle} is in bytes a second. */
     public void start(List<Move> plan, @Nullable Long throttle) {
         if (plan.isEmpty()) {
             return;
@@ -71,7 +68,7 @@ public final class Moves {
             throw new InvalidRequestException(
                     "the replicas of " + stale.get(0).name() + " have changed since the plan was made; plan again");
         }
-        if (throttle != null) {
+        if (throttle != null && plan.stream().anyMatch(move -> !move.to().equals(move.from()))) {
             setThrottle(throttle);
         } else if (reassignments().isEmpty()
                 && Settings.ofCluster(admin).value(THROTTLE).isPresent()) {
@@ -80,21 +77,6 @@ public final class Moves {
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
         plan.forEach(move -> wanted.put(move.name(), Optional.of(new NewPartitionReassignment(move.to()))));
         alter(wanted, "started");
-    }
-
-    /** Keeps the balancer off those of these partitions that are whole and that no move concerns. Without numbers, all of the topic count. */
-    public void pin(String topic, List<Integer> numbers, List<Move> plan) {
-        Set<TopicPartition> moving = new HashSet<>(reassignments().keySet());
-        plan.forEach(move -> moving.add(move.name()));
-        Map<TopicPartition, Optional<NewPartitionReassignment>> staying = new HashMap<>();
-        for (TopicPartitionInfo partition : Partitions.of(admin, topic, numbers)) {
-            TopicPartition name = new TopicPartition(topic, partition.partition());
-            if (!moving.contains(name)
-                    && partition.isr().size() == partition.replicas().size()) {
-                staying.put(name, Optional.of(new NewPartitionReassignment(Partitions.ids(partition.replicas()))));
-            }
-        }
-        alter(staying, "pinned");
     }
 
     /** Changes the limit of the running moves; null lifts it. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,18 +106,15 @@ final class PartitionMoveCommand implements Callable<Integer> {
         output.print(console.out(), plan, table::print);
         console.out().flush();
         planned.warnings().forEach(console.err()::println);
-        if (execute) {
-            // The balancer would take the partitions that are on these nodes already.
-            moves.pin(topic, numbers.list, plan);
-        }
         if (plan.isEmpty()) {
+            moves.start(execute ? planned.pins() : List.of(), null);
             return "the replicas are there already";
         }
         if (!execute) {
             return "this was a dry run; add --execute to move " + Words.count(plan.size(), "partition");
         }
         cluster.name().announce(console);
-        moves.start(plan, rate);
+        moves.start(Stream.concat(plan.stream(), planned.pins().stream()).toList(), rate);
         if (timeoutSeconds == 0) {
             return "started " + Words.count(plan.size(), "move") + follow();
         }

@@ -55,18 +55,17 @@ export function moveReplicas(topic) {
         ? { replicas: numbers(replicas, 'Replicas') }
         : { factor: Number(factor) || null, nodes: numbers(nodes, 'On the nodes') };
       const chosen = numbers(partitions, 'Partitions');
-      const { moves, warnings } = await post('moves/plan', { topic, partitions: chosen, ...wish });
+      const { moves, pins, warnings } = await post('moves/plan', { topic, partitions: chosen, ...wish });
       const view = moves.length
         ? h('div.card', null, movesTable('Plan', [...ROUTE, numberColumn('To copy', 'bytes', formatBytes)], moves))
         : notice('good', 'The replicas are there already.');
-      return {
-        plan: { moves, topic, partitions: chosen },
-        view: [view, warnings.map((text) => notice('warning', text))],
-        blocked: moves.length === 0,
-      };
+      const blocked = moves.length + pins.length === 0;
+      return { moves, pins, view: [view, warnings.map((text) => notice('warning', text))], blocked };
     },
-    run: ({ throttle }, { plan }) =>
-      post('moves', { ...plan, throttle: throttle || null }).then(() => 'The moves have started.'),
+    async run({ throttle }, { moves, pins }) {
+      await post('moves', { moves: [...moves, ...pins], throttle: throttle || null });
+      return moves.length ? 'The moves have started.' : 'The partitions are pinned.';
+    },
   });
 }
 
