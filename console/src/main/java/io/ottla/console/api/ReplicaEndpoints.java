@@ -51,15 +51,21 @@ record ReplicaEndpoints(Backend backend) {
     }
 
     private static Object start(Admin admin, ChangeRequest request) {
-        List<Moves.Move> plan = request.objects("moves").stream()
+        List<Moves.Move> moves = moves(request, "moves");
+        List<Moves.Move> pins = moves(request, "pins");
+        if ((moves.isEmpty() && pins.isEmpty())
+                || moves.stream().anyMatch(move -> move.to().isEmpty())) {
+            throw HttpError.of(400, "The field moves must list moves, each with replicas to move to");
+        }
+        new Moves(admin).start(new MovePlanner.Plan(moves, pins, List.of()), rate(request));
+        return ChangeRequest.DONE;
+    }
+
+    private static List<Moves.Move> moves(ChangeRequest request, String field) {
+        return request.objects(field).stream()
                 .map(move -> new Moves.Move(
                         move.text("topic"), move.number("partition"), move.numbers("from"), move.numbers("to"), 0))
                 .toList();
-        if (plan.isEmpty() || plan.stream().anyMatch(move -> move.to().isEmpty())) {
-            throw HttpError.of(400, "The field moves must list moves, each with replicas to move to");
-        }
-        new Moves(admin).start(plan, rate(request));
-        return ChangeRequest.DONE;
     }
 
     private Object cancel(Admin admin, ChangeRequest request) {

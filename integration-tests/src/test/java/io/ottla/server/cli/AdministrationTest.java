@@ -136,7 +136,11 @@ class AdministrationTest {
         assertThat(plan.path("moves").findValuesAsText("partition")).containsExactly("1");
         assertThat(plan.path("pins").findValuesAsText("partition")).containsExactly("0");
 
-        operator.call(200, "admin", "moves", "{'moves':[" + plan.at("/moves/0") + "," + plan.at("/pins/0") + "]}");
+        assertThat(operator.refusal(
+                        400, "moves", plan.toString().replace("\"from\":[2],\"to\":[1]", "\"from\":[2],\"to\":[7]")))
+                .contains("0 of 1 moves were started");
+
+        operator.call(200, "admin", "moves", plan.toString());
 
         awaitOutput("partition moves --json", "\"moves\" : [ ]");
         await().atMost(LIMIT).untilAsserted(() -> assertThat(pinned()).isEqualTo(before + 2));

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -58,25 +59,38 @@ public final class Moves {
         this.admin = admin;
     }
 
-    /** Starts the moves and pins of a plan, unless a partition has changed since. {@code throttle} is in bytes a second. */
-    public void start(List<Move> plan, @Nullable Long throttle) {
-        if (plan.isEmpty()) {
-            return;
-        }
-        List<Move> stale = differing(plan, Move::from);
+    /**
+     * Carries out a plan, unless a partition has changed since. Nothing is pinned if a move is refused.
+     *
+     * @param throttle in bytes a second
+     */
+    public void start(MovePlanner.Plan plan, @Nullable Long throttle) {
+        List<Move> stale = differing(
+                Stream.concat(plan.moves().stream(), plan.pins().stream()).toList(), Move::from);
         if (!stale.isEmpty()) {
             throw new InvalidRequestException(
                     "the replicas of " + stale.get(0).name() + " have changed since the plan was made; plan again");
         }
-        if (throttle != null && plan.stream().anyMatch(move -> !move.to().equals(move.from()))) {
+        if (!plan.moves().isEmpty()) {
+            chooseThrottle(throttle);
+            reassign(plan.moves(), Move::to, "started");
+        }
+        reassign(plan.pins(), Move::from, "pinned");
+    }
+
+    private void chooseThrottle(@Nullable Long throttle) {
+        if (throttle != null) {
             setThrottle(throttle);
         } else if (reassignments().isEmpty()
                 && Settings.ofCluster(admin).value(THROTTLE).isPresent()) {
             liftThrottle();
         }
+    }
+
+    private void reassign(List<Move> moves, Function<Move, List<Integer>> replicas, String verb) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
-        plan.forEach(move -> wanted.put(move.name(), Optional.of(new NewPartitionReassignment(move.to()))));
-        alter(wanted, "started");
+        moves.forEach(move -> wanted.put(move.name(), Optional.of(new NewPartitionReassignment(replicas.apply(move)))));
+        alter(wanted, verb);
     }
 
     /** Changes the limit of the running moves; null lifts it. */

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,14 +106,16 @@ final class PartitionMoveCommand implements Callable<Integer> {
         console.out().flush();
         planned.warnings().forEach(console.err()::println);
         if (plan.isEmpty()) {
-            moves.start(execute ? planned.pins() : List.of(), null);
+            if (execute) {
+                moves.start(planned, rate);
+            }
             return "the replicas are there already";
         }
         if (!execute) {
             return "this was a dry run; add --execute to move " + Words.count(plan.size(), "partition");
         }
         cluster.name().announce(console);
-        moves.start(Stream.concat(plan.stream(), planned.pins().stream()).toList(), rate);
+        moves.start(planned, rate);
         if (timeoutSeconds == 0) {
             return "started " + Words.count(plan.size(), "move") + follow();
         }

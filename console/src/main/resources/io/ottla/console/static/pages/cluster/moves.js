@@ -63,8 +63,8 @@ export function moveReplicas(topic) {
       return { moves, pins, view: [view, warnings.map((text) => notice('warning', text))], blocked };
     },
     async run({ throttle }, { moves, pins }) {
-      await post('moves', { moves: [...moves, ...pins], throttle: throttle || null });
-      return moves.length ? 'The moves have started.' : 'The partitions are pinned.';
+      await post('moves', { moves, pins, throttle: throttle || null });
+      return moves.length ? 'The moves have started.' : 'The replicas stay where they are.';
     },
   });
 }
