@@ -25,7 +25,7 @@ import org.apache.kafka.common.Uuid;
  * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A folder
  * that is deleted or made anew has no stamp, and gets no entry.
  *
- * <p>{@link #read} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
+ * <p>{@link #read}, {@link #isRemoved} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
  */
 final class SegmentStamp {
     private static final String SUFFIX = ".stamp" + AtomicFile.TEMPORARY;
@@ -96,6 +96,10 @@ final class SegmentStamp {
 
     long baseOffset() {
         return baseOffset;
+    }
+
+    boolean isRemoved() {
+        return removed;
     }
 
     /** Whether a truncation has limited it, so that it takes no more entries. */

@@ -24,6 +24,9 @@ final class WriteAheadFile {
     /** Those whose segments may lack bytes that this file has. At most one for each entry. */
     private final Set<SegmentStamp> stamps = new HashSet<>();
 
+    /** How many were left when the removed ones were last dropped. A quiet disk takes weeks to fill the file. */
+    private int keptStamps;
+
     private @Nullable FileChannel channel;
     private int position;
     private int size;
@@ -58,6 +61,10 @@ final class WriteAheadFile {
             throw new ForceFailedException(path + ": fsync failed", failure);
         }
         stamps.addAll(theirStamps);
+        if (stamps.size() > 2 * keptStamps) {
+            stamps.removeIf(SegmentStamp::isRemoved);
+            keptStamps = stamps.size();
+        }
         position = end;
         size = Math.max(size, end);
     }
@@ -77,6 +84,7 @@ final class WriteAheadFile {
             stamp.forceSegment();
             stamps.remove(stamp);
         }
+        keptStamps = 0;
         position = 0;
     }
 
