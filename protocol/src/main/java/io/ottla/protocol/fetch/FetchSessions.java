@@ -24,6 +24,9 @@ public final class FetchSessions {
     /** How long a session is safe from those that want its slot. */
     static final long SAFE_MS = 120_000;
 
+    /** A session that is unused for so long is closed when another opens. Its client has most likely gone. */
+    static final long IDLE_MS = 600_000;
+
     /** The most heap for one session: 32,768 partitions that are named by topic id. */
     static final long MAX_SESSION_BYTES = 8 << 20;
 
@@ -113,6 +116,7 @@ public final class FetchSessions {
 
     /** A new session's id, or 0 when there is neither a free slot nor one to take, or nothing to remember. */
     synchronized int create(Kind kind, List<FetchPosition> positions, List<PartitionRead> told, long nowMs) {
+        closeIdle(nowMs);
         long bytes = positions.stream()
                 .mapToLong(position -> position.key().sessionBytes())
                 .sum();
@@ -126,6 +130,13 @@ public final class FetchSessions {
         FetchSession session = new FetchSession(id, kind.byId(), positions, told);
         sessions.put(id, new Slot(session, kind.follower(), nowMs));
         return charge(session, nowMs) ? id : FetchMetadata.INVALID_SESSION_ID;
+    }
+
+    private void closeIdle(long nowMs) {
+        sessions.values().stream()
+                .takeWhile(slot -> nowMs - slot.usedMs > IDLE_MS)
+                .toList()
+                .forEach(slot -> remove(slot.session.id()));
     }
 
     /** Counts what a session has grown by. Returns false if the session is closed, for want of room or before. */

@@ -13,19 +13,19 @@ final class ClientUsage {
         Windows ofClients = Windows.ofClients(settings);
         Windows ofMutations = Windows.ofMutations(settings);
         this.windows = ofClients;
-        this.rates = new UsageTable<>(() -> new WindowedRate(ofClients));
-        this.buckets = new UsageTable<>(() -> new MutationBucket(ofMutations));
+        this.rates = new UsageTable<>(() -> new WindowedRate(ofClients), WindowedRate::isAtRest);
+        this.buckets = new UsageTable<>(() -> new MutationBucket(ofMutations), MutationBucket::isAtRest);
     }
 
     Windows windows() {
         return windows;
     }
 
-    WindowedRate rate(Limit limit) {
-        return rates.of(limit.sharedBy());
+    WindowedRate rate(Limit limit, long nowMs) {
+        return rates.of(limit.sharedBy(), nowMs);
     }
 
-    MutationBucket bucket(Limit limit) {
-        return buckets.of(limit.sharedBy());
+    MutationBucket bucket(Limit limit, long nowMs) {
+        return buckets.of(limit.sharedBy(), nowMs);
     }
 }

@@ -36,8 +36,8 @@ public final class ConnectionRates {
         this.settings = settings;
         this.metrics = metrics;
         this.windows = ofClients;
-        this.byAddress = new UsageTable<>(() -> new WindowedRate(ofClients));
-        this.byListener = new UsageTable<>(() -> new WindowedRate(ofClients));
+        this.byAddress = new UsageTable<>(() -> new WindowedRate(ofClients), WindowedRate::isAtRest);
+        this.byListener = new UsageTable<>(() -> new WindowedRate(ofClients), WindowedRate::isAtRest);
     }
 
     /** Enforces the rates in a broker's metadata and settings. */
@@ -50,7 +50,7 @@ public final class ConnectionRates {
     public long chargeAddress(InetAddress address, long nowMs) {
         long delayMs = limits.get()
                 .connectionRate(address)
-                .map(rate -> byAddress.of(address).tryCharge(1, rate, nowMs))
+                .map(rate -> byAddress.of(address, nowMs).tryCharge(1, rate, nowMs))
                 .filter(verdict -> !verdict.admitted())
                 .map(WindowedRate.Verdict::delayMs)
                 .orElse(0L);
@@ -90,7 +90,7 @@ public final class ConnectionRates {
     }
 
     private long charge(String scope, int perSecond, long nowMs) {
-        return perSecond == Integer.MAX_VALUE ? 0 : byListener.of(scope).charge(1, perSecond, nowMs);
+        return perSecond == Integer.MAX_VALUE ? 0 : byListener.of(scope, nowMs).charge(1, perSecond, nowMs);
     }
 
     private long capAndCount(String quota, long delayMs) {

@@ -63,8 +63,9 @@ public final class Quotas {
         if (limit == null) {
             return 0;
         }
-        long delayMs =
-                Math.min(Integer.MAX_VALUE, usage.rate(limit).charge((double) bytes, limit.perSecond(), Uptime.ms()));
+        long delayMs = Math.min(
+                Integer.MAX_VALUE,
+                usage.rate(limit, Uptime.ms()).charge((double) bytes, limit.perSecond(), Uptime.ms()));
         if (delayMs > 0) {
             metrics.throttled(limit.sharedBy(), delayMs);
         }

@@ -74,8 +74,8 @@ final class RequestCharges implements RequestQuota {
         if (limit == null) {
             return true;
         }
-        WindowedRate.Verdict verdict =
-                usage.rate(limit).tryCharge((double) bytes, limit.perSecond(), clockMs.getAsLong());
+        WindowedRate.Verdict verdict = usage.rate(limit, clockMs.getAsLong())
+                .tryCharge((double) bytes, limit.perSecond(), clockMs.getAsLong());
         throttle(limit, verdict.delayMs());
         return verdict.admitted();
     }
@@ -91,7 +91,7 @@ final class RequestCharges implements RequestQuota {
         if (limit == null || partitions <= 0) {
             return true;
         }
-        MutationBucket bucket = usage.bucket(limit);
+        MutationBucket bucket = usage.bucket(limit, clockMs.getAsLong());
         long delayMs = refusesMutations
                 ? bucket.chargeUnlessInDebt(partitions, limit.perSecond(), clockMs.getAsLong())
                 : bucket.charge(partitions, limit.perSecond(), clockMs.getAsLong());
@@ -108,7 +108,7 @@ final class RequestCharges implements RequestQuota {
     }
 
     private long charge(Limit limit, double amount) {
-        return usage.rate(limit).charge(amount, limit.perSecond(), clockMs.getAsLong());
+        return usage.rate(limit, clockMs.getAsLong()).charge(amount, limit.perSecond(), clockMs.getAsLong());
     }
 
     private synchronized void throttle(Limit limit, long delayMs) {

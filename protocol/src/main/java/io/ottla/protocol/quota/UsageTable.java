@@ -1,27 +1,48 @@
 package io.ottla.protocol.quota;
 
 import io.ottla.limits.HeapBudget;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/** Keeps a meter for each client or address. When full, it evicts the least recently used one. Thread-safe. */
+/** Keeps a meter for each client or address. It evicts those that are at rest, and when full the least recently used one. Thread-safe. */
 final class UsageTable<K, V> {
+    static final long IDLE_MS = 600_000;
+
     /** A meter with its key takes up to 1 KiB, and clients can fill three tables. */
     static final int CAPACITY = HeapBudget.QUOTA_METERS.count(3 << 10, 20_000);
 
-    private final Map<K, V> meters = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<K, Used<V>> meters = new LinkedHashMap<>(16, 0.75f, true);
     private final Supplier<V> newMeter;
+    private final BiPredicate<V, Long> isAtRest;
 
-    UsageTable(Supplier<V> newMeter) {
+    private record Used<V>(V meter, long atMs) {}
+
+    /** {@code isAtRest} tells whether a meter is as good as new at a time. */
+    UsageTable(Supplier<V> newMeter, BiPredicate<V, Long> isAtRest) {
         this.newMeter = newMeter;
+        this.isAtRest = isAtRest;
     }
 
-    synchronized V of(K key) {
-        V meter = meters.computeIfAbsent(key, unused -> newMeter.get());
-        if (meters.size() > CAPACITY) {
-            meters.remove(meters.keySet().iterator().next());
+    synchronized V of(K key, long nowMs) {
+        Used<V> known = meters.get(key);
+        V meter = known == null ? newMeter.get() : known.meter();
+        meters.put(key, new Used<>(meter, nowMs));
+        if (known == null) {
+            evict(nowMs);
         }
         return meter;
+    }
+
+    private void evict(long nowMs) {
+        for (Iterator<Used<V>> oldestFirst = meters.values().iterator(); oldestFirst.hasNext(); oldestFirst.remove()) {
+            Used<V> oldest = oldestFirst.next();
+            if (meters.size() <= CAPACITY
+                    && (nowMs - oldest.atMs() <= IDLE_MS || !isAtRest.test(oldest.meter(), nowMs))) {
+                return;
+            }
+        }
     }
 }

@@ -21,6 +21,11 @@ final class WindowedRate {
                 .timeWindow(windows.seconds(), TimeUnit.SECONDS);
     }
 
+    /** Whether no window holds any usage. */
+    synchronized boolean isAtRest(long nowMs) {
+        return rate.measure(config, nowMs) <= 0;
+    }
+
     /** Charges an amount and returns the delay in ms, which is 0 within the limit. */
     synchronized long charge(double amount, double perSecond, long nowMs) {
         rate.record(config, amount, nowMs);

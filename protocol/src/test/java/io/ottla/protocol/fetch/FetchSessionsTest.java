@@ -38,6 +38,19 @@ class FetchSessionsTest {
     }
 
     @Test
+    void closesIdleSessionsAlthoughSlotsAreFree() {
+        sessions = new FetchSessions(1000, ids::incrementAndGet);
+        int left = newSession(0, 1, 0);
+        int used = newSession(0, 1, 0);
+        answer(open(used, 1, BY_NAME, 1), 1);
+
+        newSession(FetchSessions.IDLE_MS + 1, 1, 0);
+
+        assertThat(sessions.size()).isEqualTo(2);
+        assertThat(open(left, 1, BY_NAME, FetchSessions.IDLE_MS + 1)).isInstanceOf(FetchContext.Refused.class);
+    }
+
+    @Test
     void tellsEverythingOnceAndThenOnlyWhatChanged() {
         int id = newSession(0, 2, 0);
 

@@ -66,14 +66,14 @@ class QuotaLimitsTest {
                 .orElseThrow();
         assertThat(limit.sharedBy().clientId()).hasSizeLessThan(300);
 
-        UsageTable<Integer, Object> table = new UsageTable<>(Object::new);
-        Object busy = table.of(-1);
-        Object idle = table.of(-2);
+        UsageTable<Integer, Object> table = new UsageTable<>(Object::new, (meter, nowMs) -> true);
+        Object busy = table.of(-1, 0);
+        Object idle = table.of(-2, 0);
         for (int client = 0; client < UsageTable.CAPACITY; client++) {
-            table.of(client);
-            assertThat(table.of(-1)).isSameAs(busy);
+            table.of(client, 0);
+            assertThat(table.of(-1, 0)).isSameAs(busy);
         }
-        assertThat(table.of(-2)).isNotSameAs(idle);
+        assertThat(table.of(-2, 0)).isNotSameAs(idle);
     }
 
     @Test
