@@ -6,8 +6,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Manifests, pages and summaries in memory, by key. Objects never change, so nothing here goes stale. Any thread. */
 public final class IndexCache {
@@ -23,6 +25,7 @@ public final class IndexCache {
     private final Map<String, Timeline> timelines = new LinkedHashMap<>();
 
     private final Map<String, Cached> objects = new LinkedHashMap<>(16, 0.75f, true);
+    private Set<String> orphans = Set.of();
     private long bytes;
     private long nowMs;
 
@@ -59,6 +62,14 @@ public final class IndexCache {
     synchronized boolean excludes(String manifestKey, long timestampMs, long belowOffset) {
         Timeline timeline = timelines.get(Keys.partitionOf(manifestKey));
         return timeline != null && timeline.excludes(manifestKey, timestampMs, belowOffset);
+    }
+
+    /** Drops the timelines of the folders that are not in use, now and at the last call. A new manifest is added before its commit. */
+    synchronized void keepTimelinesOf(Set<String> partitionFolders) {
+        timelines.keySet().removeIf(folder -> orphans.contains(folder) && !partitionFolders.contains(folder));
+        orphans = timelines.keySet().stream()
+                .filter(folder -> !partitionFolders.contains(folder))
+                .collect(Collectors.toSet());
     }
 
     /** Drops what has not been used for so long; a negative time drops nothing. */

@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.storage.OffsetAndTimestamp;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.RemoteLog;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
 import io.ottla.tier.store.StoreException;
@@ -20,14 +21,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** Serves a node's reads and searches by time from the store. Any thread; no method waits. */
 public final class TierReader {
+    private static final long TIMELINES_EVERY_MS = 60_000;
+
     private final ReadContext context;
     private final IndexCache indexes;
     private final TierCache cache;
     private final AtomicInteger searches = new AtomicInteger();
+    private long timelinesDueMs;
 
     /** The last failed search of each partition, until one succeeds or it is old. */
     private final ConcurrentMap<TopicIdPartition, Failed> failed = new ConcurrentHashMap<>();
@@ -102,6 +107,14 @@ public final class TierReader {
     /** To be called about once a second. */
     public void tend(TiersImage tiers) {
         cache.tend(tiers);
+        if (context.uptimeMs() >= timelinesDueMs) {
+            timelinesDueMs = context.uptimeMs() + TIMELINES_EVERY_MS;
+            indexes.keepTimelinesOf(tiers.topics().values().stream()
+                    .flatMap(topic -> topic.pointers().values().stream())
+                    .flatMap(pointer -> pointer.manifest().stream())
+                    .map(manifest -> Keys.partitionOf(manifest.key()))
+                    .collect(Collectors.toSet()));
+        }
         failed.values().removeIf(one -> context.uptimeMs() - one.atMs() > TierCache.PATIENCE_MS);
     }
 

@@ -57,6 +57,7 @@ class TierReaderTest implements ReadContext {
     private int gets;
     private int waves;
     private boolean storeIsDown;
+    private long uptimeMs;
 
     /** Stores entries of one record each, whose timestamps are their offsets. */
     private void store(int entries, int valueBytes, long cacheBytes) throws IOException {
@@ -221,6 +222,22 @@ class TierReaderTest implements ReadContext {
         }
     }
 
+    @Test
+    void theTimesOfAPartitionStayInMemoryOnlyWhileItExists() throws IOException {
+        store(10, 10, 1 << 30);
+        String manifest = pointer.manifest().orElseThrow().key();
+        for (int minute = 0; minute < 3; minute++, uptimeMs += 60_000) {
+            reader.tend(minute == 0 ? TiersImage.EMPTY : tiers(pointer));
+        }
+        assertThat(indexes.excludes(manifest, 1_000, 10)).isTrue();
+
+        for (int minute = 0; minute < 2; minute++, uptimeMs += 60_000) {
+            reader.tend(TiersImage.EMPTY);
+        }
+
+        assertThat(indexes.excludes(manifest, 1_000, 10)).isFalse();
+    }
+
     @Override
     public Indexes indexes(Priority priority) {
         ObjectStore store = (ObjectStore) Proxy.newProxyInstance(
@@ -255,7 +272,7 @@ class TierReaderTest implements ReadContext {
 
     @Override
     public long uptimeMs() {
-        return 0;
+        return uptimeMs;
     }
 
     @Override
