@@ -44,6 +44,7 @@ class WeekIT {
             entry("log.retention.check.interval.ms", "2000"),
             entry("log.retention.ms", "30000"),
             entry("log.roll.ms", "10000"),
+            entry("log.flush.offset.checkpoint.interval.ms", "5000"),
             entry("log.segment.delete.delay.ms", "1000"),
             entry("log.cleaner.backoff.ms", "1000"),
             entry("log.cleaner.delete.retention.ms", "10000"),
