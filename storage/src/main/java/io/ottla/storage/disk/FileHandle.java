@@ -44,6 +44,9 @@ public final class FileHandle {
                 }
                 if (current.compareAndSet(null, opened)) {
                     handles.opened(this);
+                    if (gone) {
+                        evict();
+                    }
                     return Optional.of(opened);
                 }
                 opened.release();
@@ -75,10 +78,18 @@ public final class FileHandle {
 
     /** Closes the file as soon as nobody uses it; the next use opens it again. */
     public void evict() {
+        if (close()) {
+            handles.closed(this);
+        }
+    }
+
+    /** Returns whether the file was open. */
+    private boolean close() {
         OpenFile file = current.getAndSet(null);
         if (file != null) {
             file.release();
         }
+        return file != null;
     }
 
     /** Refuses further use: the file is about to be deleted or renamed. Who holds it now can go on reading. */
@@ -110,7 +121,7 @@ public final class FileHandle {
         if (file.clearUsed() || (!unforcedToo && file.isUnforced())) {
             return false;
         }
-        evict();
+        close();
         return true;
     }
 

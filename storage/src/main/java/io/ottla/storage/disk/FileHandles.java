@@ -1,8 +1,9 @@
 package io.ottla.storage.disk;
 
-import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The open files of a log directory: at most so many at a time, the ones unused longest closed first (second-chance order, so that using an open
@@ -15,7 +16,7 @@ public final class FileHandles {
     private final Disk disk;
     private final int maxOpenFiles;
     private final PageCache pageCache;
-    private final ArrayDeque<FileHandle> open = new ArrayDeque<>();
+    private final Set<FileHandle> open = new LinkedHashSet<>();
 
     public FileHandles(Disk disk, int maxOpenFiles, PageCache pageCache) {
         this.disk = disk;
@@ -32,18 +33,26 @@ public final class FileHandles {
     }
 
     synchronized void opened(FileHandle handle) {
-        open.addLast(handle);
+        open.add(handle);
         // Flushed files go first: the write-back error of a closed file may never be reported.
         evictExcess(handle, Math.min(2 * open.size(), MAX_LOOKS_FOR_FLUSHED), false);
         // Two rounds, because each handle gets a second chance.
         evictExcess(handle, 2 * open.size(), true);
     }
 
+    /** Forgets the handle, unless another thread has opened it again. */
+    synchronized void closed(FileHandle handle) {
+        if (!handle.isOpen()) {
+            open.remove(handle);
+        }
+    }
+
     private void evictExcess(FileHandle spared, int maxLooks, boolean unforcedToo) {
         for (int looks = 0; open.size() > maxOpenFiles && looks < maxLooks; looks++) {
-            FileHandle candidate = open.removeFirst();
+            FileHandle candidate = open.iterator().next();
+            open.remove(candidate);
             if (candidate == spared || !candidate.evictIfUnused(unforcedToo)) {
-                open.addLast(candidate);
+                open.add(candidate);
             }
         }
     }

@@ -64,6 +64,29 @@ class FileHandleTest {
     }
 
     @Test
+    void aFileThatIsGivenUpWhileItIsOpenedClosesAfterThatUse() {
+        disk.beforeNext(FileAccess.OPEN, "", file -> handle.markGone());
+        OpenFile file = handle.acquire();
+
+        file.release();
+
+        assertThat(file.channel().isOpen()).isFalse();
+    }
+
+    @Test
+    void closedFilesTakeNoPlaceAmongTheOpenOnes() {
+        handle.acquire().release();
+
+        for (int count = 0; count < 100; count++) {
+            FileHandle passing = new FileHandle(handles, FILE);
+            passing.acquire().release();
+            passing.markGone();
+        }
+
+        assertThat(handle.isOpen()).isTrue();
+    }
+
+    @Test
     void forcesOnlyWhatIsOpenAndWritten() {
         disk.failNextForceOf("");
         handle.forceWritten();
