@@ -2,6 +2,7 @@ package io.ottla.tier.read;
 
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class IndexCache {
     private final Map<String, Timeline> timelines = new LinkedHashMap<>();
 
     private final Map<String, Cached> objects = new LinkedHashMap<>(16, 0.75f, true);
-    private Set<String> orphans = Set.of();
+    private Set<String> orphans = new HashSet<>();
     private long bytes;
     private long nowMs;
 
@@ -50,8 +51,10 @@ public final class IndexCache {
         bytes += added.bytes() - (replaced == null ? 0 : replaced.bytes());
         dropOldest(oldest -> bytes > maxBytes.getAsLong());
         if (value instanceof Manifest manifest) {
-            timelines.remove(Keys.partitionOf(key));
-            timelines.put(Keys.partitionOf(key), new Timeline(key, manifest));
+            String folder = Keys.partitionOf(key);
+            orphans.remove(folder);
+            timelines.remove(folder);
+            timelines.put(folder, new Timeline(key, manifest));
             if (timelines.size() > MAX_TIMELINES) {
                 timelines.remove(timelines.keySet().iterator().next());
             }
@@ -69,7 +72,7 @@ public final class IndexCache {
         timelines.keySet().removeIf(folder -> orphans.contains(folder) && !partitionFolders.contains(folder));
         orphans = timelines.keySet().stream()
                 .filter(folder -> !partitionFolders.contains(folder))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Drops what has not been used for so long; a negative time drops nothing. */

@@ -32,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.TopicIdPartition;
@@ -236,6 +237,19 @@ class TierReaderTest implements ReadContext {
         }
 
         assertThat(indexes.excludes(manifest, 1_000, 10)).isFalse();
+    }
+
+    @Test
+    void theTimesOfANewManifestWaitAWholeMinuteForItsCommit() throws IOException {
+        store(10, 10, 1 << 30);
+        String key = pointer.manifest().orElseThrow().key();
+        Manifest manifest = indexes.find(key, Manifest.class).orElseThrow();
+        indexes.keepTimelinesOf(Set.of());
+
+        indexes.add(key, manifest, 100);
+        indexes.keepTimelinesOf(Set.of());
+
+        assertThat(indexes.excludes(key, 1_000, 10)).isTrue();
     }
 
     @Override
