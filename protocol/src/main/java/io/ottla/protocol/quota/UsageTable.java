@@ -18,7 +18,15 @@ final class UsageTable<K, V> {
     private final Supplier<V> newMeter;
     private final BiPredicate<V, Long> isAtRest;
 
-    private record Used<V>(V meter, long atMs) {}
+    private static final class Used<V> {
+        private final V meter;
+        private long atMs;
+
+        private Used(V meter, long atMs) {
+            this.meter = meter;
+            this.atMs = atMs;
+        }
+    }
 
     /** {@code isAtRest} tells whether a meter is as good as new at a time. */
     UsageTable(Supplier<V> newMeter, BiPredicate<V, Long> isAtRest) {
@@ -28,19 +36,20 @@ final class UsageTable<K, V> {
 
     synchronized V of(K key, long nowMs) {
         Used<V> known = meters.get(key);
-        V meter = known == null ? newMeter.get() : known.meter();
-        meters.put(key, new Used<>(meter, nowMs));
-        if (known == null) {
-            evict(nowMs);
+        if (known != null) {
+            known.atMs = nowMs;
+            return known.meter;
         }
+        V meter = newMeter.get();
+        meters.put(key, new Used<>(meter, nowMs));
+        evict(nowMs);
         return meter;
     }
 
     private void evict(long nowMs) {
         for (Iterator<Used<V>> oldestFirst = meters.values().iterator(); oldestFirst.hasNext(); oldestFirst.remove()) {
             Used<V> oldest = oldestFirst.next();
-            if (meters.size() <= CAPACITY
-                    && (nowMs - oldest.atMs() <= IDLE_MS || !isAtRest.test(oldest.meter(), nowMs))) {
+            if (meters.size() <= CAPACITY && (nowMs - oldest.atMs <= IDLE_MS || !isAtRest.test(oldest.meter, nowMs))) {
                 return;
             }
         }

@@ -41,6 +41,17 @@ class UsageTableTest {
     }
 
     @Test
+    void keepsAMeterThatIsStillUsed() {
+        UsageTable<String, Object> table = new UsageTable<>(Object::new, (meter, nowMs) -> true);
+        Object first = table.of("first", 0);
+        table.of("first", UsageTable.IDLE_MS);
+
+        table.of("second", LATER_MS);
+
+        assertThat(table.of("first", LATER_MS)).isSameAs(first);
+    }
+
+    @Test
     void evictsOnlyTheOldestMetersBeyondItsCapacity() throws Exception {
         Sizes.ofLimit("quota.UsageTable", "CAPACITY", (clients, within) -> {
             UsageTable<Integer, Object> table = new UsageTable<>(Object::new, (meter, nowMs) -> true);
