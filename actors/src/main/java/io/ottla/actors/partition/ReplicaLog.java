@@ -7,11 +7,11 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.state.FirstCopy;
 import io.ottla.actors.partition.state.FollowerLogView;
 import io.ottla.actors.partition.state.FollowerState;
+import io.ottla.actors.partition.state.LogDecisions;
 import io.ottla.actors.partition.state.Losses;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.ServiceTransactions;
-import io.ottla.actors.partition.state.Standing;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.storage.CopiedGaps;
@@ -47,7 +47,7 @@ final class ReplicaLog implements MirrorLog {
     /** Whether the log is the one that the last compaction began in, not moved or copied since. */
     private boolean compacting;
 
-    private final Standing standing;
+    private final LogDecisions decisions;
     private final FirstCopy firstCopy = new FirstCopy();
 
     /** Whether it is durable whatever its topic's settings say; see {@link ServiceTransactions}. */
@@ -57,7 +57,7 @@ final class ReplicaLog implements MirrorLog {
         this.replica = replica;
         this.log = log;
         this.settings = settings;
-        this.standing = new Standing(replica.nodeId());
+        this.decisions = new LogDecisions(replica.nodeId());
         this.flushes = new Flushes(replica, log);
         this.tiered = new TieredLog(replica, this);
         this.relocation = new Relocation(replica, this);
@@ -221,7 +221,7 @@ final class ReplicaLog implements MirrorLog {
 
     /** Takes note of the controller's newest decision, before the role acts on it. */
     void decided(PartitionImage partition) {
-        standing.decided(partition, this::age, replica.handle().work().wholeSource());
+        decisions.decided(partition, this::age, replica.handle().work().wholeSource());
         if (partition.hasLeader() && !isOutdated(partition)) {
             forgetAge();
         }
@@ -236,11 +236,11 @@ final class ReplicaLog implements MirrorLog {
     }
 
     private boolean isOutdated(PartitionImage partition) {
-        return standing.isOutdated(partition, config());
+        return decisions.isOutdated(partition, config());
     }
 
     private void forgetAge() {
-        standing.forgetAge();
+        decisions.forgetAge();
         replica.handle().work().awaitsProofBelow(ReplicaWork.NO_PROOF);
     }
 
@@ -311,7 +311,7 @@ final class ReplicaLog implements MirrorLog {
         }
         Losses.OfDamage loss = Losses.ofDamage(
                 partition,
-                standing.isCopyOrdered()
+                decisions.isCopyOrdered()
                         && (config().isCompacted() || replica.handle().needsCopy()));
         if (loss == Losses.OfDamage.LOST_START) {
             log.cuts().giveUpLostStart();

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What the controller's decisions have said of a log since it was opened. {@link Losses} has the rules (safety rule R11). */
-public final class Standing {
+public final class LogDecisions {
     private final int nodeId;
 
     /** Whether the last decision counted on the log. */
@@ -18,7 +18,7 @@ public final class Standing {
     private @Nullable Long idleMs;
 
     /** For a log that this node has just opened. */
-    public Standing(int nodeId) {
+    public LogDecisions(int nodeId) {
         this.nodeId = nodeId;
     }
 

@@ -11,40 +11,40 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The log is that of node 2, which is not in sync. */
-class StandingTest {
+class LogDecisionsTest {
     private static final LogConfig TABLE =
             LogConfig.builder().cleanupPolicy(Set.of(CleanupPolicy.COMPACT)).build();
     private static final long OLD_MS = TABLE.deleteRetentionMs() + 1;
 
-    private final Standing standing = new Standing(2);
+    private final LogDecisions decisions = new LogDecisions(2);
 
     @Test
     void theAgeCountsAsItWasAtTheFirstDecisionWithALeader() {
-        standing.decided(ledBy(PartitionImage.NO_LEADER), () -> 0, 1);
-        standing.decided(ledBy(1), () -> OLD_MS, 1);
-        standing.decided(ledBy(1), () -> 0, 1);
-        assertThat(standing.isOutdated(ledBy(1), TABLE)).isTrue();
+        decisions.decided(ledBy(PartitionImage.NO_LEADER), () -> 0, 1);
+        decisions.decided(ledBy(1), () -> OLD_MS, 1);
+        decisions.decided(ledBy(1), () -> 0, 1);
+        assertThat(decisions.isOutdated(ledBy(1), TABLE)).isTrue();
 
-        standing.forgetAge();
-        standing.decided(ledBy(1), () -> OLD_MS, 1);
-        assertThat(standing.isOutdated(ledBy(1), TABLE)).isFalse();
+        decisions.forgetAge();
+        decisions.decided(ledBy(1), () -> OLD_MS, 1);
+        assertThat(decisions.isOutdated(ledBy(1), TABLE)).isFalse();
     }
 
     @Test
     void onlyALogThatWasCountedOnGetsTheOrderToBeCopied() {
-        standing.decided(ledBy(1, 2), () -> 0, 1);
-        assertThat(standing.isCopyOrdered()).isFalse();
+        decisions.decided(ledBy(1, 2), () -> 0, 1);
+        assertThat(decisions.isCopyOrdered()).isFalse();
 
-        standing.decided(ledBy(1), () -> 0, 1);
-        standing.decided(ledBy(1, 2), () -> 0, 1);
-        assertThat(standing.isCopyOrdered()).isTrue();
+        decisions.decided(ledBy(1), () -> 0, 1);
+        decisions.decided(ledBy(1, 2), () -> 0, 1);
+        assertThat(decisions.isCopyOrdered()).isTrue();
     }
 
     @Test
     void aLeaderThatHasNotShownAllRecordsGivesNoOrder() {
-        standing.decided(ledBy(1), () -> 0, 3);
-        standing.decided(ledBy(1, 2), () -> 0, 3);
-        assertThat(standing.isCopyOrdered()).isFalse();
+        decisions.decided(ledBy(1), () -> 0, 3);
+        decisions.decided(ledBy(1, 2), () -> 0, 3);
+        assertThat(decisions.isCopyOrdered()).isFalse();
     }
 
     private static PartitionImage ledBy(int leader, Integer... emptied) {
