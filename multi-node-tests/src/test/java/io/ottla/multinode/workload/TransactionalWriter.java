@@ -40,6 +40,7 @@ public final class TransactionalWriter {
     private final String bootstrap;
     private final long pauseMs;
     private final String name;
+    private final String transactionalId;
     private final List<TopicPartition> partitions;
     private final HistoryRecorder history;
     private final AtomicLong committed = new AtomicLong();
@@ -52,6 +53,7 @@ public final class TransactionalWriter {
         this.bootstrap = traffic.bootstrap();
         this.pauseMs = traffic.tickMs();
         this.name = name;
+        this.transactionalId = partitions.get(0).topic() + "-" + name;
         this.partitions = partitions;
         this.history = history;
         this.thread = new Thread(this::run, "writer-" + name);
@@ -127,7 +129,7 @@ public final class TransactionalWriter {
     private Producer<String, String> begin() {
         while (true) {
             Producer<String, String> producer =
-                    JavaClients.producer(bootstrap, JavaClients.plus(SETTINGS, "transactional.id", name));
+                    JavaClients.producer(bootstrap, JavaClients.plus(SETTINGS, "transactional.id", transactionalId));
             try {
                 producer.initTransactions();
                 return producer;
