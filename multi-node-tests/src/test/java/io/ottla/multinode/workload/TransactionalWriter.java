@@ -30,17 +30,15 @@ import org.apache.kafka.common.errors.TimeoutException;
 public final class TransactionalWriter {
     private static final int MESSAGE_BYTES = 200;
     private static final int EVERY_NTH_IS_ABORTED = 5;
-    private static final Map<String, Object> SETTINGS = Map.of(
-            "linger.ms", 0,
-            "request.timeout.ms", 3_000,
-            "delivery.timeout.ms", 6_000,
-            "max.block.ms", 6_000,
-            "reconnect.backoff.max.ms", 200);
+    private static final int PATIENCE_MS = 6_000;
+
+    /** If other loads share a slow disk and the topic rolls all the time, one transaction takes up to 10 s. */
+    private static final int PATIENCE_IN_MIX_MS = 15_000;
 
     private final String bootstrap;
     private final long pauseMs;
     private final String name;
-    private final String transactionalId;
+    private final Map<String, Object> settings;
     private final List<TopicPartition> partitions;
     private final HistoryRecorder history;
     private final AtomicLong committed = new AtomicLong();
@@ -53,7 +51,20 @@ public final class TransactionalWriter {
         this.bootstrap = traffic.bootstrap();
         this.pauseMs = traffic.tickMs();
         this.name = name;
-        this.transactionalId = partitions.get(0).topic() + "-" + name;
+        int patienceMs = traffic.slowdown() == 1 ? PATIENCE_MS : PATIENCE_IN_MIX_MS;
+        this.settings = Map.of(
+                "transactional.id",
+                partitions.get(0).topic() + "-" + name,
+                "linger.ms",
+                0,
+                "request.timeout.ms",
+                3_000,
+                "delivery.timeout.ms",
+                patienceMs,
+                "max.block.ms",
+                patienceMs,
+                "reconnect.backoff.max.ms",
+                200);
         this.partitions = partitions;
         this.history = history;
         this.thread = new Thread(this::run, "writer-" + name);
@@ -128,8 +139,7 @@ public final class TransactionalWriter {
 
     private Producer<String, String> begin() {
         while (true) {
-            Producer<String, String> producer =
-                    JavaClients.producer(bootstrap, JavaClients.plus(SETTINGS, "transactional.id", transactionalId));
+            Producer<String, String> producer = JavaClients.producer(bootstrap, settings);
             try {
                 producer.initTransactions();
                 return producer;
