@@ -1,24 +1,12 @@
 package io.ottla.multinode.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.FaultyDisk;
-import io.ottla.multinode.harness.JavaClients;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
-import org.awaitility.Awaitility;
 
 /** Machines lose power, and with it what their nodes have not fsynced. */
 final class PowerActs {
-    private static final String FLUSH = "log.flush.interval.messages";
-    private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static final ClusterSetting FLUSH = new ClusterSetting("log.flush.interval.messages", "1");
 
     private PowerActs() {}
 
@@ -52,44 +40,19 @@ final class PowerActs {
 
     /** Only what is fsynced before its acknowledgement outlasts this, so the operator has asked for that some time before. */
     static void all(Scene scene, int victim) {
-        setFlush(scene, AlterConfigOp.OpType.SET);
+        FLUSH.set(scene);
         scene.watch().awaitProgress();
         scene.cluster().nodes().forEach(node -> FaultyDisk.writeBack(node.data()));
         scene.watch().awaitProgress();
         scene.shuffled(scene.nodes()).forEach(scene::kill);
         scene.nodes().forEach(node -> losePower(scene, node));
         scene.start(scene.nodes());
-        setFlush(scene, AlterConfigOp.OpType.DELETE);
+        FLUSH.delete(scene);
     }
 
     private static void losePower(Scene scene, int node) {
         int files = FaultyDisk.losePower(
                 scene.node(node).data(), new Random(scene.random().nextLong()));
         scene.note("node " + node + " loses unflushed bytes of " + files + " files");
-    }
-
-    /** Waits until every node has the change. */
-    private static void setFlush(Scene scene, AlterConfigOp.OpType change) {
-        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
-            // After a start of all nodes on a busy machine, the controller may change more than once.
-            Awaitility.await("the change of " + FLUSH)
-                    .atMost(ClusterOfProcesses.WITHIN)
-                    .ignoreExceptions()
-                    .untilAsserted(() -> JavaClients.get(admin.incrementalAlterConfigs(Map.of(
-                                    ALL_BROKERS, List.of(new AlterConfigOp(new ConfigEntry(FLUSH, "1"), change))))
-                            .all()));
-            List<ConfigResource> brokers = scene.nodes().stream()
-                    .map(node -> new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node)))
-                    .toList();
-            scene.watch()
-                    .await(
-                            FLUSH + " on every node",
-                            () -> assertThat(JavaClients.get(admin.describeConfigs(brokers)
-                                                    .all())
-                                            .values())
-                                    .allMatch(
-                                            config -> config.get(FLUSH).value().equals("1")
-                                                    == (change == AlterConfigOp.OpType.SET)));
-        }
     }
 }

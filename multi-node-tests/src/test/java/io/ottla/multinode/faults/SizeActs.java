@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Acts that change the number of nodes, with {@code ottla cluster decommission}. Replicas and votes follow (safety rules R6, Q6). */
 final class SizeActs {
+    /** Beside the loads of a mixed run, a further node and its workers leave each node of two cores silent for over 2 s at times. */
+    private static final ClusterSetting LONGER_SILENCE = new ClusterSetting("ottla.silence.ms", "5000");
+
     private SizeActs() {}
 
     /** A node gives up its replicas and its vote, and gets both back. */
@@ -108,6 +111,9 @@ final class SizeActs {
     /** Starts a further node in the rack of this one, and returns its id. */
     private static int addBeside(Scene scene, int neighbour) {
         int added = scene.nodes().size() + 1;
+        if (scene.stage().isMixed()) {
+            LONGER_SILENCE.set(scene);
+        }
         scene.note("add " + added);
         // Left to itself the cluster may hand out a higher id, because its oldest member remembers that of an earlier
         // round.
@@ -128,6 +134,9 @@ final class SizeActs {
     private static void removeAdded(Scene scene) {
         remove(scene, scene.nodes().size() + 1, scene.nodes());
         scene.cluster().dismissLast();
+        if (scene.stage().isMixed()) {
+            LONGER_SILENCE.delete(scene);
+        }
     }
 
     /** Does what the command says, until the node is gone. */

@@ -173,6 +173,10 @@ final class Stage implements AutoCloseable {
         return slowdown;
     }
 
+    boolean isMixed() {
+        return slowdown > 1;
+    }
+
     S3Server store() {
         return store.orElseThrow();
     }
