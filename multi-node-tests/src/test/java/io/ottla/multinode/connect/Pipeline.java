@@ -25,8 +25,8 @@ import org.awaitility.core.ThrowingRunnable;
 /** The two ends of a connector, a link or a flow. One thread feeds its input at a steady pace, and another reads its topic. */
 final class Pipeline implements AutoCloseable {
     private static final Duration USUAL_PAUSE = Duration.ofMillis(200);
-    private static final Map<String, Object> READER =
-            Map.of("isolation.level", "read_committed", "allow.auto.create.topics", false, "request.timeout.ms", 5_000);
+    private static final Map<String, Object> READER = JavaClients.throughFaults(Map.of(
+            "isolation.level", "read_committed", "allow.auto.create.topics", false, "request.timeout.ms", 5_000));
 
     private final String bootstrap;
     private final String topic;

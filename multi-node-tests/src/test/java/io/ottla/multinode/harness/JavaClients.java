@@ -31,6 +31,14 @@ public final class JavaClients {
 
     private JavaClients() {}
 
+    /**
+     * These settings, for a client that has to find new leaders soon. The library asks no other node for metadata while it connects to
+     * a paused leader. So it must be ready to ask again before it is ready to connect again.
+     */
+    public static Map<String, Object> throughFaults(Map<String, ?> settings) {
+        return plus(plus(settings, "retry.backoff.max.ms", 100), "reconnect.backoff.max.ms", 200);
+    }
+
     /** An administrator. */
     public static Admin admin(String bootstrap) {
         return Admin.create(all(bootstrap, Map.of("default.api.timeout.ms", 30_000)));

@@ -33,15 +33,13 @@ public final class AssignedReader {
         this.history = history;
         this.consumer = JavaClients.consumer(
                 bootstrap,
-                Map.of(
+                JavaClients.throughFaults(Map.of(
                         "auto.offset.reset",
                         "none",
                         "isolation.level",
                         "read_committed",
                         "request.timeout.ms",
-                        5_000,
-                        "reconnect.backoff.max.ms",
-                        200));
+                        5_000)));
         this.thread = new Thread(() -> run(partitions), "reader-" + name);
     }
 

@@ -28,8 +28,8 @@ public final class CommittedReader {
     private CommittedReader(String bootstrap, String topic, Consumer<ConsumerRecord<String, String>> listener) {
         this.topic = topic;
         this.listener = listener;
-        this.consumer = JavaClients.consumer(
-                bootstrap, Map.of("isolation.level", "read_committed", "reconnect.backoff.max.ms", 200));
+        this.consumer =
+                JavaClients.consumer(bootstrap, JavaClients.throughFaults(Map.of("isolation.level", "read_committed")));
     }
 
     /** Starts it. Its thread calls the listener with every record. */

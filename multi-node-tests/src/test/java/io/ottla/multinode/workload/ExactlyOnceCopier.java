@@ -40,19 +40,18 @@ public final class ExactlyOnceCopier implements AutoCloseable {
         this.from = from;
         this.to = to;
         this.consumerSettings = consumerSettings(group, groupProtocol);
-        this.producerSettings = Map.of(
+        this.producerSettings = JavaClients.throughFaults(Map.of(
                 "transactional.id", transactionalId,
                 "transaction.timeout.ms", 10_000,
                 "max.block.ms", 10_000,
                 "delivery.timeout.ms", 10_000,
-                "request.timeout.ms", 5_000,
-                "reconnect.backoff.max.ms", 200);
+                "request.timeout.ms", 5_000));
         this.thread = new Thread(this::run, "copier-" + transactionalId);
     }
 
     /** Members of the classic protocol say themselves how often they hear of a rebalance. */
     private static Map<String, Object> consumerSettings(String group, String groupProtocol) {
-        Map<String, Object> settings = new HashMap<>(Map.of(
+        Map<String, Object> settings = new HashMap<>(JavaClients.throughFaults(Map.of(
                 "group.id",
                 group,
                 "group.protocol",
@@ -62,9 +61,7 @@ public final class ExactlyOnceCopier implements AutoCloseable {
                 "max.poll.records",
                 RECORDS_IN_A_TRANSACTION,
                 "default.api.timeout.ms",
-                10_000,
-                "reconnect.backoff.max.ms",
-                200));
+                10_000)));
         if (groupProtocol.equals("classic")) {
             settings.putAll(Map.of("heartbeat.interval.ms", 500, "session.timeout.ms", 10_000));
         }

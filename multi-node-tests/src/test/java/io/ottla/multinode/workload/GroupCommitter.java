@@ -34,7 +34,7 @@ public final class GroupCommitter {
         this.pause = Duration.ofMillis(traffic.tickMs() - SequencedWriter.TICK_MS);
         this.consumer = JavaClients.consumer(
                 traffic.bootstrap(),
-                Map.of(
+                JavaClients.throughFaults(Map.of(
                         "group.id",
                         group,
                         "session.timeout.ms",
@@ -47,9 +47,7 @@ public final class GroupCommitter {
                         5_000,
                         // Also the time for which it waits when it joins at a node that stands still.
                         "max.poll.interval.ms",
-                        15_000,
-                        "reconnect.backoff.max.ms",
-                        200));
+                        15_000)));
         this.thread = new Thread(() -> run(topic), "committer-" + group);
     }
 

@@ -36,13 +36,12 @@ public final class SequencedWriter {
     /** Messages a second, unless a test asks for another rate. */
     static final int USUAL_RATE = MESSAGES_PER_TICK * 1_000 / TICK_MS;
 
-    private static final Map<String, Object> SETTINGS = Map.of(
+    private static final Map<String, Object> SETTINGS = JavaClients.throughFaults(Map.of(
             "enable.idempotence", true,
             "acks", "all",
             "linger.ms", 2,
             "request.timeout.ms", 5_000,
-            "delivery.timeout.ms", 300_000,
-            "reconnect.backoff.max.ms", 200);
+            "delivery.timeout.ms", 300_000));
 
     private final String name;
     private final HistoryRecorder history;

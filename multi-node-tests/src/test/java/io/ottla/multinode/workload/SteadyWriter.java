@@ -40,7 +40,7 @@ final class SteadyWriter {
         this.recordsPerTick = traffic.rate() * tickMs(traffic) / 1_000;
         this.producer = JavaClients.producer(
                 traffic.bootstrap(),
-                Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 300_000, "reconnect.backoff.max.ms", 200));
+                JavaClients.throughFaults(Map.of("request.timeout.ms", 5_000, "delivery.timeout.ms", 300_000)));
         this.source = source;
     }
 

@@ -52,7 +52,7 @@ public final class TransactionalWriter {
         this.pauseMs = traffic.tickMs();
         this.name = name;
         int patienceMs = traffic.slowdown() == 1 ? PATIENCE_MS : PATIENCE_IN_MIX_MS;
-        this.settings = Map.of(
+        this.settings = JavaClients.throughFaults(Map.of(
                 "transactional.id",
                 partitions.get(0).topic() + "-" + name,
                 "linger.ms",
@@ -62,9 +62,7 @@ public final class TransactionalWriter {
                 "delivery.timeout.ms",
                 patienceMs,
                 "max.block.ms",
-                patienceMs,
-                "reconnect.backoff.max.ms",
-                200);
+                patienceMs));
         this.partitions = partitions;
         this.history = history;
         this.thread = new Thread(this::run, "writer-" + name);
