@@ -3,6 +3,7 @@ package io.ottla.connect.node;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
+import io.ottla.connect.state.GenerationGate;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.Threads;
@@ -31,6 +32,7 @@ public final class TaskGenerations {
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final ExecutorService pool = Threads.pool("connect-task-generations", 8, 100_000);
+    private volatile Map<String, Long> open = Map.of();
 
     TaskGenerations(InternalTopics internalTopics, Workers workers, Predicate<StoredConnector> transactional) {
         this.internalTopics = internalTopics;
@@ -53,6 +55,11 @@ public final class TaskGenerations {
         }
     }
 
+    /** Whether the {@link GenerationGate} is open for the connector's last generation. A stop is a generation without tasks. */
+    public boolean formerTasksHaveEnded(StoredConnector connector) {
+        return open.getOrDefault(connector.name(), -2L) == connector.tasks().version();
+    }
+
     void offer(Message.TaskConfigs tasks) {
         generated.put(tasks.connector(), tasks);
     }
@@ -64,11 +71,10 @@ public final class TaskGenerations {
 
     /** Starts the outstanding work in the background. {@code open} has the generations whose former tasks have ended. */
     void advance(List<StoredConnector> connectors, Map<String, Long> open) {
+        this.open = open;
         // An earlier fence would abort the last transaction of those tasks.
-        Predicate<StoredConnector> due = connector -> needsFencing(connector)
-                && (connector.fencing().taskCount() == 0
-                        || open.getOrDefault(connector.name(), -2L)
-                                == connector.tasks().version());
+        Predicate<StoredConnector> due = connector ->
+                needsFencing(connector) && (connector.fencing().taskCount() == 0 || formerTasksHaveEnded(connector));
         generated.keySet().removeIf(name -> !owns(name));
         failures.keySet().removeIf(name -> !owns(name));
         for (StoredConnector connector : connectors) {

@@ -3,6 +3,7 @@ package io.ottla.connect.rest;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.ipc.Message;
+import io.ottla.connect.node.Coordinator;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Target;
 import io.ottla.parts.worker.Threads;
@@ -89,15 +90,24 @@ final class ConnectorData {
                         "Connectors must be in the STOPPED state before their offsets can be modified; stop "
                                 + connector.name() + " first");
             }
-            // The statuses of a standby are those of another cluster's nodes.
-            if (!request.internalTopics().statuses().hasTasks(connector.name())
-                    || request.node().activate().standbyObstacle().isPresent()) {
-                request.node().activate().generations().fence(connector);
+            Coordinator coordinator = request.node().activate();
+            if (tasksHaveEnded(coordinator, connector)) {
+                coordinator.generations().fence(connector);
                 return connector;
             }
             Threads.pause(STOP_POLL_MS);
         }
         throw HttpError.of(500, "The tasks of " + request.name() + " are still stopping; retry");
+    }
+
+    /**
+     * A task's status may be late, so heartbeats must confirm the end. Nodes of 0.1.0 show it only by the status. A standby has the
+     * heartbeats and statuses of another cluster's nodes.
+     */
+    private static boolean tasksHaveEnded(Coordinator coordinator, StoredConnector connector) {
+        return coordinator.standbyObstacle().isPresent()
+                || (coordinator.generations().formerTasksHaveEnded(connector)
+                        && !coordinator.internalTopics().statuses().hasTasks(connector.name()));
     }
 
     private static HttpResponse invoke(

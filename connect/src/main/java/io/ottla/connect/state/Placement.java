@@ -45,6 +45,8 @@ public final class Placement {
     private final Map<Unit, Long> taken = new HashMap<>();
 
     private long lastUse = -1;
+    /** The offset at which another node last ended this node's session. */
+    private long lastExpiry = -1;
 
     /** If the two nodes differ, the first stops the unit and then hands it to the second. The first has owned it since {@code firstEpoch}. */
     private record Owner(String node, String next, long epoch, long firstEpoch) {}
@@ -124,6 +126,7 @@ public final class Placement {
         JsonNode value = entry.value();
         lastUse = value == null || key.startsWith(RESTART) ? lastUse : offset;
         if (key.startsWith(NODE) && value == null) {
+            lastExpiry = key.equals(NODE + self) ? offset : lastExpiry;
             lacks.remove(key.substring(NODE.length()));
             settings.remove(key.substring(NODE.length()));
             liveness.left(key.substring(NODE.length()));
@@ -151,11 +154,16 @@ public final class Placement {
                 .map(owner -> Math.max(owner.epoch(), restarts.getOrDefault(unit, -1L)));
     }
 
-    /** Whether another node has owned the unit since this epoch. */
+    /**
+     * Whether another node has owned the unit since this epoch. A stopped unit is lost with this node's session, because its offsets may
+     * have been changed since.
+     */
     public synchronized boolean hasLost(Unit unit, long epoch) {
         Owner owner = owners.get(unit);
-        return taken.getOrDefault(unit, -1L) > epoch
-                || (owner != null && (!owner.node().equals(self) || owner.firstEpoch() > epoch));
+        if (taken.getOrDefault(unit, -1L) > epoch) {
+            return true;
+        }
+        return owner == null ? lastExpiry > epoch : !owner.node().equals(self) || owner.firstEpoch() > epoch;
     }
 
     /** The unit's owner, if it is live. */

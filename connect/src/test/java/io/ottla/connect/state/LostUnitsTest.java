@@ -31,6 +31,26 @@ class LostUnitsTest {
         assertThat(view.hasLost(TASK, 0)).isFalse();
     }
 
+    @Test
+    void aTaskThatWasStoppedAndWhoseNodeThenExpiredIsLost() {
+        view.apply(0, owner("a"));
+        view.apply(1, Entry.tombstone(KEY));
+        view.apply(2, Entry.tombstone("node-a"));
+        view.apply(3, view.heartbeat());
+
+        assertThat(view.hasLost(TASK, 0)).isTrue();
+    }
+
+    @Test
+    void anEarlierExpiryAndThatOfAnotherNodeLetAStoppedTaskCommit() {
+        view.apply(0, Entry.tombstone("node-a"));
+        view.apply(1, owner("a"));
+        view.apply(2, Entry.tombstone(KEY));
+        view.apply(3, Entry.tombstone("node-b"));
+
+        assertThat(view.hasLost(TASK, 1)).isFalse();
+    }
+
     private static Entry owner(String node) {
         return new Entry(KEY, ConnectJson.object().put("node", node).put("next", node));
     }
