@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -89,6 +90,9 @@ class WeekIT {
                 measure(cluster);
             }
             Wholeness.await(cluster, NODES);
+            assertThat(sourceOffsets(cluster))
+                    .as("the offsets that outlasted their reset")
+                    .isEmpty();
             assertThat(Stream.concat(figures.grown().stream(), objects.grown().stream()))
                     .isEmpty();
             cluster.closeAndForget();
@@ -146,6 +150,14 @@ class WeekIT {
 
     private static PatientCaller operator(ClusterOfProcesses cluster, int node) {
         return new PatientCaller(cluster.node(node).addresses().http(), "operator", Tenant.PASSWORD);
+    }
+
+    /** A few of them are too small for the topic's figure. */
+    private static Map<String, String> sourceOffsets(ClusterOfProcesses cluster) {
+        Map<String, String> offsets = new TreeMap<>();
+        JavaClients.readAll(cluster.bootstrap(), "_ottla-connect-offsets")
+                .forEach(record -> offsets.compute(record.key(), (key, earlier) -> record.value()));
+        return offsets;
     }
 
     private void measure(ClusterOfProcesses cluster) {
