@@ -27,6 +27,9 @@ final class WorkerSlot {
     private @Nullable WorkerJvm jvm;
     private @Nullable String lastExit;
 
+    /** The process that was last asked to exit. Its tasks may commit until it has. */
+    private @Nullable WorkerJvm stopping;
+
     /** For each assigned unit, how many exits of the process it has seen. */
     private final Map<Unit, Integer> exits = new HashMap<>();
 
@@ -91,6 +94,9 @@ final class WorkerSlot {
     /** A report for each unit that is assigned or still stopping. */
     Map<Unit, Message.Report> reports() {
         Map<Unit, Message.Report> reports = new HashMap<>();
+        if (stopping != null && !stopping.hasExited()) {
+            reports.putAll(stopping.reports());
+        }
         for (Assignment assignment : assignments) {
             Status status = exits.containsKey(assignment.unit())
                     ? Status.of(jvm == null ? Status.State.FAILED : Status.State.RESTARTING, lastExit)
@@ -105,10 +111,13 @@ final class WorkerSlot {
     }
 
     CompletableFuture<?> stop() {
-        WorkerJvm running = jvm;
-        jvm = null;
         assignments = List.of();
-        return running == null ? CompletableFuture.completedFuture(true) : running.stop();
+        if (jvm == null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        stopping = jvm;
+        jvm = null;
+        return stopping.stop();
     }
 
     private Message.Report withExits(Message.Report report, int count) {
