@@ -49,7 +49,6 @@ final class ClusterInviteCommand implements Callable<Integer> {
         try (Invitation invitation =
                 Invitation.open(CertificateAuthority.open(dir), List.of(node.split(",", -1)), address())) {
             console.out().println(invitation.token().text());
-            console.out().flush();
             console.err()
                     .println("Put the token in a file on the new node. Start the node within " + VALID_MINUTES
                             + " minutes with ottla.cluster.join.token.file and ottla.cluster.certificates set.");

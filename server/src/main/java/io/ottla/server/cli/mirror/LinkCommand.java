@@ -247,7 +247,6 @@ public final class LinkCommand extends CommandGroup {
                 .filter(JsonNode::isNumber)
                 .count();
         if (failed > 0) {
-            console.out().flush();
             throw new CommandFailure("not done for " + failed + " of " + results.size() + " topics");
         }
     }

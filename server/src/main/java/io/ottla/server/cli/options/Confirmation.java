@@ -25,7 +25,6 @@ public final class Confirmation {
      * @param loss what will be lost, as a sentence
      */
     public void require(Console console, ClusterName cluster, String loss, String name) {
-        console.out().flush();
         console.err().println(cluster.sentence());
         console.err().println(loss);
         if (yes) {

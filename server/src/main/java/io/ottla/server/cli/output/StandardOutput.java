@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A command's buffered output. It remembers why a write failed, which a {@link PrintStream} forgets. */
+/**
+ * A command's output. A line of text appears at once, because the command may wait afterwards. The bytes of records are buffered.
+ * It remembers why a write failed, which a {@link PrintStream} forgets.
+ */
 public final class StandardOutput extends TextOutput {
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -23,6 +26,22 @@ public final class StandardOutput extends TextOutput {
     private StandardOutput(Sink sink) {
         super(new BufferedOutputStream(sink, BUFFER_BYTES), false);
         this.sink = sink;
+    }
+
+    @Override
+    public void println() {
+        println("");
+    }
+
+    @Override
+    public void println(@Nullable Object value) {
+        println(String.valueOf(value));
+    }
+
+    @Override
+    public void println(@Nullable String line) {
+        super.println(line);
+        flush();
     }
 
     /** Flushes, and says why output was lost. A reader that has closed its pipe, as {@code head} does, has lost nothing. */

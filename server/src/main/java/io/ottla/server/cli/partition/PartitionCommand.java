@@ -121,7 +121,6 @@ public final class PartitionCommand extends CommandGroup {
                 one.arriving() ? "arriving" : "-"));
         output.print(console.out(), replicas, table.withoutEmptyLastColumn()::print);
         if (!directories.silent().isEmpty()) {
-            console.out().flush();
             throw new CommandFailure(
                     "the replicas of nodes that did not answer are missing: " + Words.commas(directories.silent()));
         }

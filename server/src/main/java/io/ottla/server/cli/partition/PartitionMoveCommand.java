@@ -103,7 +103,6 @@ final class PartitionMoveCommand implements Callable<Integer> {
         plan.forEach(move -> table.row(
                 move.partition(), Words.commas(move.from()), Words.commas(move.to()), Words.bytes(move.bytes())));
         output.print(console.out(), plan, table::print);
-        console.out().flush();
         planned.warnings().forEach(console.err()::println);
         if (plan.isEmpty()) {
             if (execute) {

@@ -110,7 +110,6 @@ public final class TransactionCommand extends CommandGroup {
                     .println("--all also lists "
                             + Words.count(search.transactions().size() - rows.size(), "open transaction"));
         }
-        console.out().flush();
         search.doubts().forEach(console.err()::println);
         if (!search.unsearched().isEmpty()) {
             throw new CommandFailure("not searched in full, for lack of a leader or of the right to read: "

@@ -58,7 +58,6 @@ final class SchemaShowCommand implements Callable<Integer> {
                 schema,
                 out -> out.println(schema.path("schema").asText().stripTrailing()));
         if (!output.isJson()) {
-            console.out().flush();
             PARTS.stream()
                     .filter(part -> !schema.path(part).isEmpty())
                     .forEach(part -> console.err().println(part + ": " + schema.path(part)));

@@ -170,7 +170,6 @@ public final class TierCommand extends CommandGroup {
 
     private int ended(int exitCode, boolean executed, String verb) {
         if (!executed && exitCode == 0) {
-            console.out().flush();
             console.err().println("Nothing was changed. Add --execute to " + verb + ".");
         }
         return exitCode;
@@ -183,7 +182,6 @@ public final class TierCommand extends CommandGroup {
         JobReport report = common.api().run(path + TierApi.parameter("topic", common.topic), part -> {
             if (!common.output.isJson()) {
                 part.lines().forEach(line -> console.out().println(TierTables.line(line)));
-                console.out().flush();
             }
             if (console.errIsTerminal() && part.lines().isEmpty() && part.partitions() > 0 && !part.finished()) {
                 console.err().print(Words.count(part.partitions(), "partition") + "\r");

@@ -91,7 +91,6 @@ final class TopicDeleteRecordsCommand implements Callable<Integer> {
                             .orElse("")
                     + plan.loss();
             if (dryRun || plan.cuts().isEmpty()) {
-                console.out().flush();
                 console.err().println(loss + " Nothing was changed.");
             } else {
                 confirmation.require(console, cluster.name(), loss, name);

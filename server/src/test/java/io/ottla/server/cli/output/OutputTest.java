@@ -32,6 +32,20 @@ class OutputTest {
     }
 
     @Test
+    void aLineAppearsAtOnceAndRecordsWaitForAFlush() {
+        ByteArrayOutputStream seen = new ByteArrayOutputStream();
+        PrintStream out = new StandardOutput(seen);
+
+        out.println("broker 2 has 3 replicas");
+        assertThat(seen.toString(StandardCharsets.UTF_8)).isEqualTo("broker 2 has 3 replicas\n");
+        out.println(Path.of("orders"));
+        assertThat(seen.toString(StandardCharsets.UTF_8)).endsWith("orders\n");
+        out.println();
+        out.writeBytes("a record\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(seen.toString(StandardCharsets.UTF_8)).endsWith("orders\n\n");
+    }
+
+    @Test
     void countsAndMeasuresAsPeopleDo() {
         assertThat(Words.count(1, "record")).isEqualTo("1 record");
         assertThat(Words.count(1234, "record")).isEqualTo("1,234 records");
