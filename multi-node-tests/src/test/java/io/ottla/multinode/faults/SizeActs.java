@@ -124,6 +124,10 @@ final class SizeActs {
                                 .upgraded(added, own)
                                 .with("node.id", String.valueOf(added))
                                 .with("broker.rack", Stage.rack(neighbour)));
+        if (scene.stage().isMixed()) {
+            // The node's workers start after its ready line, and leave no processor time for a command.
+            scene.awaitWhole(withAdded(scene));
+        }
         return added;
     }
 
