@@ -9,7 +9,7 @@ import java.io.PrintStream;
  * The standard streams of a command: results go to {@code out}, messages to {@code err}.
  *
  * @param in where records come from
- * @param out buffered, UTF-8 whatever the locale says; whoever waits after printing must flush it
+ * @param out UTF-8 whatever the locale says; {@code println} flushes it, and other writes are buffered
  * @param err for messages, unbuffered
  * @param errIsTerminal whether a person watches {@code err}, who likes to see progress
  * @param inIsTerminal whether a person types the input
