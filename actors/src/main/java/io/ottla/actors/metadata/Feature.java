@@ -18,7 +18,7 @@ public enum Feature {
      * The forms in which nodes write metadata and talk to each other: the cluster's level. A version reads
      * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
      */
-    OTTLA_VERSION("ottla.version", 1, 4),
+    OTTLA_VERSION("ottla.version", 1, 5),
     /** Share groups (KIP-932), and from 2 on their dead-letter queues (KIP-1191). */
     SHARE_VERSION("share.version", 0, 2),
     /** Streams groups (KIP-1071). */
