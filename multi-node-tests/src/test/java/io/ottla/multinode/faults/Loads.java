@@ -46,7 +46,7 @@ enum Loads {
     private static Workload.Traffic traffic(Stage stage, boolean transactional) {
         return new Workload.Traffic(
                 stage.bootstrap(),
-                stage.slowdown() == 1 ? RECORDS_PER_SECOND : RECORDS_PER_SECOND / 4,
+                stage.isEased() ? RECORDS_PER_SECOND / 4 : RECORDS_PER_SECOND,
                 transactional,
                 stage.slowdown());
     }

@@ -20,10 +20,12 @@ import java.util.stream.Stream;
  * @param nodes how many the cluster has
  * @param secured whether the cluster has {@link Security}
  * @param mixed whether it is a run of all parts together
+ * @param eased whether a mixed run makes its concessions to few cores: less load, more time for a transaction, and a longer silence
+ *     beside a further node
  * @param chapters one after the other, on the same cluster
  * @param command the line that repeats the run
  */
-record Plan(int nodes, boolean secured, boolean mixed, List<Chapter> chapters, String command) {
+record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapter> chapters, String command) {
     /** CI has time for one act of each family. */
     private static final String SHORT_ACTS =
             "fill-all-disks,pause-all,hang-data@controller,cut-off@controller,remove-segment@controller,replace-machine";
@@ -37,6 +39,7 @@ record Plan(int nodes, boolean secured, boolean mixed, List<Chapter> chapters, S
 
     private static final String SHORT_MIXED_LOADS = "connect,link,flow";
     private static final int MIXED_ROUNDS = 20;
+    private static final int CORES_FOR_FULL_MIX = 4;
 
     /** None of them loses an acknowledged record. */
     private static final String ACTS_ON_STREAMS = "kill,kill@controller,pause,cut-off,hang-data,kill-all";
@@ -96,7 +99,7 @@ record Plan(int nodes, boolean secured, boolean mixed, List<Chapter> chapters, S
         }
         boolean secured = Boolean.parseBoolean(given.getProperty("ottla.secured"));
         String command = options.command() + " MIXED=false" + (secured ? " SECURED=true" : "");
-        return new Plan(options.nodes(), secured, false, List.copyOf(chapters), command);
+        return new Plan(options.nodes(), secured, false, false, List.copyOf(chapters), command);
     }
 
     /** The run of all parts together, on a secured cluster of unequal nodes. A {@link Mix} chooses what the options leave open. */
@@ -108,7 +111,19 @@ record Plan(int nodes, boolean secured, boolean mixed, List<Chapter> chapters, S
                 .map(Plan::loads)
                 .orElse(mix.loads());
         List<Round> rounds = options.rounds(SHORT_MIXED_ACTS).orElse(mix.rounds());
-        return new Plan(options.nodes(), true, true, chapters(loads, rounds), options.command() + " MIXED=true");
+        boolean eased = isEased(given, Runtime.getRuntime().availableProcessors());
+        String command = options.command() + " MIXED=true EASED=" + eased;
+        return new Plan(options.nodes(), true, true, eased, chapters(loads, rounds), command);
+    }
+
+    /** Whether the mixed run is eased on a machine with so many cores. The property {@code ottla.eased} overrides the cores. */
+    static boolean isEased(Properties given, int cores) {
+        return switch (given.getProperty("ottla.eased", String.valueOf(cores < CORES_FOR_FULL_MIX))) {
+            case "true" -> true;
+            case "false" -> false;
+            default ->
+                throw new IllegalArgumentException("EASED is true or false, not '" + given.get("ottla.eased") + "'");
+        };
     }
 
     /** Whether {@code make faults} does the mixed run, or the other. Without options it does both. */

@@ -93,6 +93,26 @@ class PlanTest {
         assertThatThrownBy(() -> plan(property, value)).hasMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource({", 3, true", ", 4, false", "false, 2, false", "true, 8, true"})
+    void theMixedRunIsEasedBelowFourCoresUnlessTheOptionSaysOtherwise(String option, int cores, boolean eased) {
+        Properties given = new Properties();
+        Optional.ofNullable(option).ifPresent(value -> given.setProperty("ottla.eased", value));
+
+        assertThat(Plan.isEased(given, cores)).isEqualTo(eased);
+    }
+
+    @Test
+    void theLineThatRepeatsAMixedRunSaysWhetherItWasEased() {
+        Properties given = new Properties();
+        given.setProperty("ottla.eased", "false");
+        assertThat(Plan.mixed(given).eased()).isFalse();
+        assertThat(Plan.mixed(given).command()).endsWith(" EASED=false");
+
+        given.setProperty("ottla.eased", "yes");
+        assertThatThrownBy(() -> Plan.mixed(given)).hasMessage("EASED is true or false, not 'yes'");
+    }
+
     private static Plan plan(String property, String value) {
         Properties given = new Properties();
         given.setProperty(property, value);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Acts that change the number of nodes, with {@code ottla cluster decommission}. Replicas and votes follow (safety rules R6, Q6). */
 final class SizeActs {
-    /** Beside the loads of a mixed run, a further node and its workers leave each node of two cores silent for over 2 s at times. */
+    /** For an eased run. Beside its loads, a further node and its workers leave each node of two cores silent for over 2 s at times. */
     private static final ClusterSetting LONGER_SILENCE = new ClusterSetting("ottla.silence.ms", "5000");
 
     private SizeActs() {}
@@ -111,7 +111,7 @@ final class SizeActs {
     /** Starts a further node in the rack of this one, and returns its id. */
     private static int addBeside(Scene scene, int neighbour) {
         int added = scene.nodes().size() + 1;
-        if (scene.stage().isMixed()) {
+        if (scene.stage().isEased()) {
             LONGER_SILENCE.set(scene);
         }
         scene.note("add " + added);
@@ -124,7 +124,7 @@ final class SizeActs {
                                 .upgraded(added, own)
                                 .with("node.id", String.valueOf(added))
                                 .with("broker.rack", Stage.rack(neighbour)));
-        if (scene.stage().isMixed()) {
+        if (scene.stage().isEased()) {
             // The node's workers start after its ready line, and leave no processor time for a command.
             scene.awaitWhole(withAdded(scene));
         }
@@ -138,7 +138,7 @@ final class SizeActs {
     private static void removeAdded(Scene scene) {
         remove(scene, scene.nodes().size() + 1, scene.nodes());
         scene.cluster().dismissLast();
-        if (scene.stage().isMixed()) {
+        if (scene.stage().isEased()) {
             LONGER_SILENCE.delete(scene);
         }
     }

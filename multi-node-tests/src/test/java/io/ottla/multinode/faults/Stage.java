@@ -86,7 +86,7 @@ final class Stage implements AutoCloseable {
 
     /** Starts the nodes with all that a plan needs. */
     void start(Plan plan) {
-        slowdown = plan.mixed() ? 2 * plan.chapters().get(0).loads().size() : 1;
+        slowdown = plan.eased() ? 2 * plan.chapters().get(0).loads().size() : 1;
         NodeSettings settings = NodeSettings.named("node")
                 .with("log.dirs", "volume1/ottla,volume2/ottla")
                 .with("offsets.topic.num.partitions", "6")
@@ -168,12 +168,13 @@ final class Stage implements AutoCloseable {
         return tiered;
     }
 
-    /** By how much each load of a mixed run slows down, so that all of them leave the nodes time to start. */
+    /** By how much each load of an eased run slows down, so that all of them leave the nodes time to start. */
     int slowdown() {
         return slowdown;
     }
 
-    boolean isMixed() {
+    /** See {@link Plan#eased}. */
+    boolean isEased() {
         return slowdown > 1;
     }
 

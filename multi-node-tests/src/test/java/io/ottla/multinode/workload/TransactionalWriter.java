@@ -32,8 +32,8 @@ public final class TransactionalWriter {
     private static final int EVERY_NTH_IS_ABORTED = 5;
     private static final int PATIENCE_MS = 6_000;
 
-    /** If other loads share a slow disk and the topic rolls all the time, one transaction takes up to 10 s. */
-    private static final int PATIENCE_IN_MIX_MS = 15_000;
+    /** If other loads share two cores and a slow disk, and the topic rolls all the time, one transaction takes up to 10 s. */
+    private static final int EASED_PATIENCE_MS = 15_000;
 
     private final String bootstrap;
     private final long pauseMs;
@@ -51,7 +51,7 @@ public final class TransactionalWriter {
         this.bootstrap = traffic.bootstrap();
         this.pauseMs = traffic.tickMs();
         this.name = name;
-        int patienceMs = traffic.slowdown() == 1 ? PATIENCE_MS : PATIENCE_IN_MIX_MS;
+        int patienceMs = traffic.isEased() ? EASED_PATIENCE_MS : PATIENCE_MS;
         this.settings = JavaClients.throughFaults(Map.of(
                 "transactional.id",
                 partitions.get(0).topic() + "-" + name,

@@ -62,6 +62,11 @@ public final class Workload implements Load {
             return usual.multipliedBy(Math.min(slowdown, 4));
         }
 
+        /** Whether the clients slow down for a machine with few cores. */
+        boolean isEased() {
+            return slowdown > 1;
+        }
+
         int tickMs() {
             return SequencedWriter.TICK_MS * slowdown;
         }
