@@ -19,7 +19,7 @@ class DependencyTest {
     static final ArchRule usesOnlyLowerModules = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io[.]ottla[.](?!(mirror|parts|admin|clients|web|keys|text)[.]).*");
+            .haveNameMatching("io[.]ottla[.](?!(mirror|parts|admin|clients|web|keys|text|limits)[.]).*");
 
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()

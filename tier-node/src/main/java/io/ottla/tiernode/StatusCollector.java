@@ -5,12 +5,11 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.state.TierSwitch;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.work.PartitionStatus;
@@ -168,7 +167,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 rows.add(row != null ? row : untold(topic, partition));
             }
         }
-        boolean allowed = Feature.OTTLA_VERSION.level(image) >= TiersImage.LEVEL;
+        boolean allowed = image.allows(Capability.TIERED_STORAGE);
         return new TierStatus(allowed ? null : TierSwitch.LEVEL_TOO_LOW, brokers, rows);
     }
 

@@ -4,11 +4,10 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
 import io.ottla.storage.config.LogConfig;
@@ -41,11 +40,11 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
     }
 
     boolean hasRepairLevel() {
-        return Feature.OTTLA_VERSION.level(image()) >= TiersImage.REPAIR_LEVEL;
+        return image().allows(Capability.TIER_REPAIR);
     }
 
     static String needsRepairLevel(String what) {
-        return what + " needs level " + TiersImage.REPAIR_LEVEL
+        return what + " needs level " + Capability.TIER_REPAIR.level()
                 + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
     }
 

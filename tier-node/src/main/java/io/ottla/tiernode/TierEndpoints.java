@@ -7,9 +7,8 @@ import akka.http.javadsl.model.Uri;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.state.TierSwitch;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -206,7 +205,7 @@ final class TierEndpoints {
                         409,
                         "No broker of this cluster has found a store. Every broker needs " + TierSettings.SYSTEM_ENABLE
                                 + "=true and " + TierSettings.URL + "; 'ottla tier status' shows what fails"));
-        if (Feature.OTTLA_VERSION.level(context.image()) < TiersImage.LEVEL) {
+        if (!context.image().allows(Capability.TIERED_STORAGE)) {
             throw HttpError.of(409, TierSwitch.LEVEL_TOO_LOW);
         }
         admin.status().store().ifPresent(trouble -> {

@@ -3,10 +3,9 @@ package io.ottla.actors.controller;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.Mover;
 import io.ottla.balance.BalanceStatus;
+import io.ottla.limits.Capability;
 import java.util.Optional;
 
 /** What a node knows of the balancer without asking. One for each actor system. Thread-safe. */
@@ -43,6 +42,6 @@ public final class BalanceBoard implements Extension {
 
     /** Whether the controller of this image can read a question about the balance. An older version has no balancer. */
     public boolean hasBalancer(MetadataImage image) {
-        return Feature.OTTLA_VERSION.level(image) >= Mover.LEVEL || askedInEpoch >= image.controllerEpoch();
+        return image.allows(Capability.BALANCER) || askedInEpoch >= image.controllerEpoch();
     }
 }

@@ -30,9 +30,6 @@ public final class Courier implements Extension {
     /** The name of its actor on every node. */
     public static final String ACTOR = "ottla-courier";
 
-    /** The level from which all nodes read bundles. */
-    public static final int LEVEL = 3;
-
     private static final ExtensionId<Courier> ID = new ExtensionId<>() {
         @Override
         public Courier createExtension(ActorSystem<?> system) {

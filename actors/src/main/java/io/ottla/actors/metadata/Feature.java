@@ -1,5 +1,6 @@
 package io.ottla.actors.metadata;
 
+import io.ottla.limits.Capability;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -17,6 +18,7 @@ public enum Feature {
     /**
      * The forms in which nodes write metadata and talk to each other: the cluster's level. A version reads
      * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
+     * {@link Capability} lists what each level allows.
      */
     OTTLA_VERSION("ottla.version", 1, 5),
     /** Share groups (KIP-932), and from 2 on their dead-letter queues (KIP-1191). */
@@ -25,8 +27,6 @@ public enum Feature {
     STREAMS_VERSION("streams.version", 0, 1),
     /** Transactions that get a new epoch with every end (KIP-890). */
     TRANSACTION_VERSION("transaction.version", 0, 2);
-
-    private static final int LEVEL_OF_NEW_GROUPS = 3;
 
     private final String key;
     private final int min;
@@ -72,6 +72,15 @@ public enum Feature {
 
     /** Whether the cluster's level allows the feature. Below it, the feature is off and is not advertised. */
     public boolean isOffered(MetadataImage image) {
-        return (this != SHARE_VERSION && this != STREAMS_VERSION) || OTTLA_VERSION.level(image) >= LEVEL_OF_NEW_GROUPS;
+        return OTTLA_VERSION.level(image) >= neededLevel();
+    }
+
+    /** The lowest level of {@link #OTTLA_VERSION} at which a cluster offers the feature. */
+    public int neededLevel() {
+        return switch (this) {
+            case SHARE_VERSION -> Capability.SHARE_GROUPS.level();
+            case STREAMS_VERSION -> Capability.STREAMS_GROUPS.level();
+            default -> OTTLA_VERSION.min;
+        };
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.actors.metadata;
 
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import java.util.Map;
 import java.util.Optional;
 import org.pcollections.HashTreePMap;
@@ -73,6 +74,11 @@ public record MetadataImage(
     /** One of the {@link #nodes} that is not fenced. */
     public Optional<BrokerImage> liveNode(int id) {
         return node(id).filter(node -> !node.fenced());
+    }
+
+    /** Whether the cluster's level allows this. */
+    public boolean allows(Capability capability) {
+        return capability.isAllowedAt(Feature.OTTLA_VERSION.level(this));
     }
 
     /** Whether this image shares its brokers, topics, settings and levels with an earlier one, so that no event has touched them. */

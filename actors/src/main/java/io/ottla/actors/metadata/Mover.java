@@ -11,9 +11,6 @@ public enum Mover {
     /** The balancer. */
     BALANCER;
 
-    /** The level from which partitions store their mover and their pin. */
-    public static final int LEVEL = 3;
-
     /** The setting that limits the copying for {@link #OPERATOR}. */
     public static final String OPERATOR_THROTTLE = "ottla.move.bytes.per.second";
 

@@ -23,7 +23,6 @@ import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.membership.PeerProbe;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.node.extension.Coordination;
 import io.ottla.actors.node.extension.CoordinationContext;
@@ -41,6 +40,7 @@ import io.ottla.actors.remote.DroppedMessages;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.Capability;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +134,7 @@ public final class BrokerNode<C extends Coordination> {
         KnownAddresses nodes =
                 new KnownAddresses(metadata, serving, () -> Uptime.ms() - contact.heardAtMs() > settings.stallMs());
         serve(membership, identity, nodes, controller, settings);
-        Courier.get(system).bundleWhile(() -> Feature.OTTLA_VERSION.level(metadata.image()) >= Courier.LEVEL);
+        Courier.get(system).bundleWhile(() -> metadata.image().allows(Capability.BUNDLES));
         PartitionRegistry partitions = new PartitionRegistry();
 
         QuorumJournal.get(system.classicSystem()).keepVotersBy(() -> voterRules(settings.get()));

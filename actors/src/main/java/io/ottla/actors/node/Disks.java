@@ -7,10 +7,10 @@ import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.ReplicaLocation;
+import io.ottla.limits.Capability;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FoundLog;
@@ -53,9 +53,6 @@ public final class Disks implements AutoCloseable {
     public static final String DISPATCHER_PREFIX = "ottla.log-dir-dispatcher-";
 
     private static final int MAX_WISHES = 10_000;
-
-    /** Older versions would start without the records that are only in a write-ahead log. */
-    private static final int WRITE_AHEAD_LEVEL = 4;
 
     private final List<DiskOfNode> disks;
     private final List<Path> absent;
@@ -388,7 +385,7 @@ public final class Disks implements AutoCloseable {
 
     /** Starts the write-ahead logs if the cluster's level allows them. */
     void followLevel(MetadataImage image) {
-        if (Feature.OTTLA_VERSION.level(image) >= WRITE_AHEAD_LEVEL) {
+        if (image.allows(Capability.WRITE_AHEAD_LOG)) {
             disks.forEach(DiskOfNode::startWriteAhead);
         }
     }

@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.share.ShareStates;
+import io.ottla.limits.Capability;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +39,16 @@ record DeliveryContext(
                         (broker, own) -> read(broker, own, bits % 2 == 1, bits >= 2)))
                 .toList();
         return () -> variants.get(
-                        (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? 1 : 0) + (isAtLevel4() ? 2 : 0))
+                        (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? 1 : 0) + (storesLeases() ? 2 : 0))
                 .get();
     }
 
-    boolean isAtLevel4() {
-        return Feature.OTTLA_VERSION.level(node.metadata().image()) >= DeliveryRules.LEVEL;
+    boolean storesLeases() {
+        return node.metadata().image().allows(Capability.STORED_LEASES);
     }
 
     private static DeliveryRules read(
-            BrokerSettings broker, Map<String, String> own, boolean deadLetters, boolean atLevel4) {
+            BrokerSettings broker, Map<String, String> own, boolean deadLetters, boolean storesLeases) {
         return new DeliveryRules(
                 GroupSettings.getInt("share.record.lock.duration.ms", own, broker),
                 GroupSettings.getInt("share.delivery.count.limit", own, broker),
@@ -59,6 +60,6 @@ record DeliveryContext(
                 GroupSettings.getBoolean("errors.deadletterqueue.copy.record.enable", own, broker),
                 GroupSettings.getInt("ottla.share.backoff.ms", own, broker),
                 GroupSettings.getInt("ottla.share.backoff.max.ms", own, broker),
-                atLevel4);
+                storesLeases);
     }
 }

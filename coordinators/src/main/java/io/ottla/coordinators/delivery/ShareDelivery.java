@@ -96,8 +96,8 @@ public final class ShareDelivery implements WarningSource {
     public record Leased(Errors error, List<LeaseAnswer> answers) {}
 
     /** Whether share partitions hold leases, and tell their figures. */
-    public boolean isAtLevel4() {
-        return context.isAtLevel4();
+    public boolean storesLeases() {
+        return context.storesLeases();
     }
 
     /** Decides calls on the leases of a replica that leads. They need no session. The answer comes when they are stored. */
@@ -125,7 +125,7 @@ public final class ShareDelivery implements WarningSource {
      */
     public CompletionStage<Optional<QueueFigures>> figures(SharePartitionId id, boolean added) {
         return otherLeader(id)
-                .filter(leader -> isAtLevel4())
+                .filter(leader -> storesLeases())
                 .map(leader -> remote.figures(leader, id, added))
                 .orElseGet(() -> figuresHere(id, added));
     }
@@ -133,7 +133,7 @@ public final class ShareDelivery implements WarningSource {
     /** The same, if this node leads it. */
     public CompletionStage<Optional<QueueFigures>> figuresHere(SharePartitionId id, boolean added) {
         return replicaOf(id)
-                .filter(replica -> isAtLevel4())
+                .filter(replica -> storesLeases())
                 .map(replica -> descriptions.of(id, replica, added))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }

@@ -1,4 +1,4 @@
-/** The bounds that all ports of a node share: heap and log lines. */
+/** The bounds that all parts of a node share: heap, log lines, and what the cluster's level allows. */
 @NullMarked
 package io.ottla.limits;
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
 import io.ottla.limits.ByteMeters;
+import io.ottla.limits.Capability;
 import io.ottla.parts.worker.Worker;
 import io.ottla.parts.worker.WorkerProcess;
 import io.ottla.web.endpoint.CallObserver;
@@ -41,8 +42,8 @@ public interface PartContext {
     /** Times the calls of endpoints for {@code /metrics}. */
     CallObserver observer();
 
-    /** The feature level {@code ottla.version} now. A part writes nothing that a node of this level cannot read. */
-    int clusterLevel();
+    /** Whether the cluster's level allows this now. A part writes nothing that a node of that level cannot read. */
+    boolean allows(Capability capability);
 
     /** Whether this node has a role, such as {@code registry}. */
     boolean hasRole(String role);

@@ -3,6 +3,7 @@ package io.ottla.registry.api;
 import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 
+import io.ottla.limits.Capability;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -47,7 +48,7 @@ public final class RegistryPart implements Part {
                 () -> new SchemaRegistry(
                         RegistrySettings.of(
                                 node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
-                        () -> node.clusterLevel() > 1,
+                        () -> node.allows(Capability.STANDARD_SCHEMAS),
                         topic -> node.mirrors().writeRefusal(topic),
                         topic -> node.mirrors().generation(topic)
                                 + node.topicId(topic)

@@ -1,5 +1,6 @@
 package io.ottla.registry.state;
 
+import io.ottla.limits.Capability;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.protobuf.KnownFiles;
@@ -31,14 +32,16 @@ final class Level1Protobuf {
                     && references.stream()
                             .noneMatch(reference -> reference.name().equals(path))) {
                 throw Refused.invalidSchema(
-                        "import \"" + path + "\" needs a reference until the feature ottla.version is 2");
+                        "import \"" + path + "\" needs a reference until the feature ottla.version is "
+                                + Capability.STANDARD_SCHEMAS.level());
             }
         }
         SchemaContent relative =
                 content.withText(DOT_AFTER_KEYWORD.matcher(content.text()).replaceAll("$1"));
         ParsedSchema parsed = reader.read(image, subject.context(), relative, false);
         if (!parsed.normalizedText().equals(file.normalizedText())) {
-            throw Refused.invalidSchema("a type name needs its leading dot; raise the feature ottla.version to 2");
+            throw Refused.invalidSchema("a type name needs its leading dot; raise the feature ottla.version to "
+                    + Capability.STANDARD_SCHEMAS.level());
         }
         return new Candidate(relative, parsed, candidate.normalized());
     }

@@ -4,12 +4,12 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
 import io.ottla.keys.Identity;
 import io.ottla.limits.ByteMeters;
+import io.ottla.limits.Capability;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.Part;
@@ -211,8 +211,8 @@ public final class NodeParts {
         }
 
         @Override
-        public int clusterLevel() {
-            return Feature.OTTLA_VERSION.level(broker.metadata().image());
+        public boolean allows(Capability capability) {
+            return broker.metadata().image().allows(capability);
         }
 
         @Override

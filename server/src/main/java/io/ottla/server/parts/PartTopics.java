@@ -6,12 +6,11 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.DrainedBrokers;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
+import io.ottla.limits.Capability;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import java.time.Duration;
@@ -158,9 +157,9 @@ final class PartTopics implements AutoCloseable {
         }
         var order =
                 new Controller.ConfigChange(BalanceRun.PLACE, Map.of(BalanceOrder.UNPIN.label(), Optional.of(names)));
-        return Feature.OTTLA_VERSION.level(broker.metadata().image()) < Mover.LEVEL
-                ? CompletableFuture.completedFuture(null)
-                : broker.controller().alterConfigs(List.of(order), false, TIMEOUT);
+        return broker.metadata().image().allows(Capability.BALANCER)
+                ? broker.controller().alterConfigs(List.of(order), false, TIMEOUT)
+                : CompletableFuture.completedFuture(null);
     }
 
     private synchronized void failed(String what, String why) {

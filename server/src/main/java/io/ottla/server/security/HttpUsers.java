@@ -7,6 +7,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.Listener;
 import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.keys.Identity;
+import io.ottla.limits.Capability;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.sasl.BearerTokens;
@@ -116,7 +117,7 @@ public final class HttpUsers implements ClusterUsers {
 
     @Override
     public Optional<String> whyNoGroups() {
-        return ClusterLevel.knowsGroups(broker.metadata().image())
+        return broker.metadata().image().allows(Capability.TOKEN_GROUPS)
                 ? Optional.empty()
                 : Optional.of(ClusterLevel.TOO_LOW_FOR_GROUPS);
     }

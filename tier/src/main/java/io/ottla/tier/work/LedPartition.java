@@ -1,10 +1,9 @@
 package io.ottla.tier.work;
 
 import io.ottla.actors.controller.TierChange;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.limits.Capability;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
@@ -109,7 +108,7 @@ final class LedPartition {
 
     /** The replica cannot lead before a rebuild, and the node cannot use the store. Another replica may, now or later (safety rule T16). */
     void giveWay() {
-        if (host.uptimeMs() >= giveWayAtMs && Feature.OTTLA_VERSION.level(host.image()) >= TiersImage.REPAIR_LEVEL) {
+        if (host.uptimeMs() >= giveWayAtMs && host.image().allows(Capability.TIER_REPAIR)) {
             giveWayAtMs = Long.MAX_VALUE;
             shared.commits()
                     .send(

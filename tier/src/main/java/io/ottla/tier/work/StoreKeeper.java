@@ -4,10 +4,9 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.TierSwitch;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.time.Backoff;
+import io.ottla.limits.Capability;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -80,7 +79,7 @@ final class StoreKeeper {
         if (image.node(host.nodeId()).isEmpty() || ClusterLevel.undecided(image)) {
             return;
         }
-        if (Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
+        if (!image.allows(Capability.TIERED_STORAGE)) {
             note(TierSwitch.LEVEL_TOO_LOW);
             firstCheck.complete(null);
         } else if (checking && nowMs - checkedAtMs > PATIENCE_MS) {
@@ -97,7 +96,7 @@ final class StoreKeeper {
         boolean lasts =
                 trouble.filter(one -> nowMs - one.sinceMs() >= OUTAGE_MS).isPresent();
         boolean news = reported ? found && trouble.isEmpty() : lasts;
-        if (news && !reporting && Feature.OTTLA_VERSION.level(image) >= TiersImage.REPAIR_LEVEL) {
+        if (news && !reporting && image.allows(Capability.TIER_REPAIR)) {
             reporting = true;
             commits.send(new TierChange.ReportOutage(!reported), accepted -> reporting = false);
         }

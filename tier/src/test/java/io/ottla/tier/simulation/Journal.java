@@ -10,7 +10,6 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.EventsAndReply;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -20,6 +19,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.state.IsrChange;
+import io.ottla.limits.Capability;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +60,7 @@ final class Journal {
     }
 
     boolean hasLevel() {
-        return Feature.OTTLA_VERSION.level(image()) >= TiersImage.LEVEL;
+        return image().allows(Capability.TIERED_STORAGE);
     }
 
     Optional<TopicImage> topic() {

@@ -9,9 +9,9 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.limits.Capability;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.tier.copy.Round;
@@ -144,7 +144,7 @@ final class NodeProcess implements WorkerHost {
     public MetadataImage image() {
         MetadataImage image = journal.images.get(seen);
         return world.breaks(BrokenRule.A_NODE_IGNORES_THE_LEVEL)
-                ? MetadataReplay.replay(image, new MetadataEvent.ClusterLevelRaised(TiersImage.LEVEL))
+                ? MetadataReplay.replay(image, new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level()))
                 : image;
     }
 

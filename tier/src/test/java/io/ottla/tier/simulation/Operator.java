@@ -10,7 +10,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import io.ottla.storage.simulated.InMemoryDisk;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundPartition;
@@ -178,8 +178,8 @@ final class Operator {
             restoring = Optional.of(restores.change(world.chance(0.7)));
             cluster.store.keys = new Keys("cluster-" + world.nowMs());
             journal.takenOver = restoring.get().adopted();
-            journal.images.add(
-                    MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(TiersImage.LEVEL)));
+            journal.images.add(MetadataReplay.replay(
+                    MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level())));
             cluster.nodes.forEach(node -> node.start(cluster));
             world.note(World.Event.NEW_CLUSTER, journal.takenOver);
         }

@@ -5,7 +5,7 @@ import static io.ottla.tier.simulation.Invariant.T14_RESTORES_ARE_WHOLE;
 
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,13 +44,14 @@ final class TierRun {
     Set<World.Event> run() {
         world.trace("SHAPE", cluster.shape);
 
-        journal.append(new MetadataEvent.ClusterLevelRaised(upgrades ? TiersImage.LEVEL - 1 : TiersImage.LEVEL));
+        journal.append(new MetadataEvent.ClusterLevelRaised(
+                upgrades ? Capability.TIERED_STORAGE.level() - 1 : Capability.TIERED_STORAGE.level()));
         cluster.nodes.forEach(node -> node.start(cluster));
         world.every(STEP_MS, this::step);
         world.faulty = true;
         if (upgrades) {
             world.run(3_000);
-            journal.append(new MetadataEvent.ClusterLevelRaised(TiersImage.LEVEL));
+            journal.append(new MetadataEvent.ClusterLevelRaised(Capability.TIERED_STORAGE.level()));
         }
         world.run(FAULTS_MS);
         world.faulty = false;

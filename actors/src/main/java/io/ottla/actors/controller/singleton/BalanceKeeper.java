@@ -26,13 +26,12 @@ import io.ottla.actors.controller.state.balance.ReportCollector;
 import io.ottla.actors.controller.state.balance.Round;
 import io.ottla.actors.controller.state.placement.KnownDisks;
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.Uptime;
 import io.ottla.balance.BalanceStatus;
+import io.ottla.limits.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,7 +145,7 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
 
     private Behavior<Command> onAdvanced(Advanced advanced) {
         boolean changed = !BalanceDecisions.isAsPlanned(advanced.image(), image)
-                || (!advanced.reads().equals(reads) && Feature.OTTLA_VERSION.level(image) < Mover.LEVEL);
+                || (!advanced.reads().equals(reads) && !image.allows(Capability.BALANCER));
         image = advanced.image();
         reads = advanced.reads();
         balancer.follow(image, Uptime.ms());
@@ -201,19 +200,18 @@ final class BalanceKeeper extends AbstractBehavior<BalanceKeeper.Command> {
 
     /** Below level 3, only a process that says so can read the balancer's messages. */
     private boolean reports(BrokerImage broker) {
-        return level(broker) >= Mover.LEVEL
-                && !broker.fenced()
-                && !broker.control().equals(NodeAddress.UNKNOWN);
+        return knowsBalancer(broker) && !broker.fenced() && !broker.control().equals(NodeAddress.UNKNOWN);
     }
 
     /** A process that has not answered this controller yet may still turn out to report. */
     private boolean isOlder(BrokerImage broker) {
         return broker.control().equals(NodeAddress.UNKNOWN)
-                || (level(broker) < Mover.LEVEL && reads.containsKey(broker.incarnation()));
+                || (!knowsBalancer(broker) && reads.containsKey(broker.incarnation()));
     }
 
-    private int level(BrokerImage broker) {
-        return Math.max(Feature.OTTLA_VERSION.level(image), reads.getOrDefault(broker.incarnation(), 0));
+    private boolean knowsBalancer(BrokerImage broker) {
+        return image.allows(Capability.BALANCER)
+                || Capability.BALANCER.isAllowedAt(reads.getOrDefault(broker.incarnation(), 0));
     }
 
     private void tell(BrokerImage broker, BrokerLink.FromBalancer message) {

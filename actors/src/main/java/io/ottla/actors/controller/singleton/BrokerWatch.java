@@ -19,7 +19,6 @@ import io.ottla.actors.controller.state.balance.KnownVotes;
 import io.ottla.actors.controller.state.liveness.ClockBook;
 import io.ottla.actors.controller.state.liveness.LivenessBook;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
-import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.courier.Courier;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.VoterAt;
@@ -28,6 +27,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.remote.NodeAddress;
+import io.ottla.limits.Capability;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -238,12 +238,12 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
 
     private Set<UUID> older() {
         return reads.keySet().stream()
-                .filter(process -> reads.getOrDefault(process, 0) < ReportedLogs.LEVEL)
+                .filter(process -> !Capability.LOG_REPORTS.isAllowedAt(reads.getOrDefault(process, 0)))
                 .collect(Collectors.toSet());
     }
 
     private void askForLogs(BrokerImage broker) {
-        if (reads.getOrDefault(broker.incarnation(), 0) >= ReportedLogs.LEVEL) {
+        if (Capability.LOG_REPORTS.isAllowedAt(reads.getOrDefault(broker.incarnation(), 0))) {
             NodeActors.<BrokerLink.AskLogs>at(getContext().getSystem(), broker.control(), BrokerLink.NODE)
                     .tell(new BrokerLink.AskLogs(broker.incarnation(), guardian.narrow()));
         }
@@ -301,7 +301,7 @@ final class BrokerWatch extends AbstractBehavior<BrokerWatch.Command> {
         if (reads.put(broker.incarnation(), answer.level()) == null) {
             tellBalancer();
         }
-        if (answer.ready() && answer.level() >= ReportedLogs.LEVEL) {
+        if (answer.ready() && Capability.LOG_REPORTS.isAllowedAt(answer.level())) {
             damage.put(broker.incarnation(), answer.damaged());
         }
         if (answer.ready()) {

@@ -1,9 +1,9 @@
 package io.ottla.actors.controller.state;
 
 import io.ottla.actors.journal.state.WriterId;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.Capability;
 import java.util.List;
 
 /**
@@ -24,9 +24,9 @@ public final class AfterRecovery {
             return List.of();
         }
         MetadataEvent producerIds = skipProducerIds(image);
-        return Feature.OTTLA_VERSION.level(image) < 2
-                ? List.of(producerIds)
-                : List.of(producerIds, new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS));
+        return image.allows(Capability.SKIPPED_EPOCHS)
+                ? List.of(producerIds, new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS))
+                : List.of(producerIds);
     }
 
     /** Skips the ids that a lost part of the journal may have handed out. A log would take their new owners' batches for duplicates. */

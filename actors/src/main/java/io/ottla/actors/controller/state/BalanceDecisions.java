@@ -14,13 +14,13 @@ import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.upkeep.LeaderBalance;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class BalanceDecisions {
         if (!events.isEmpty()) {
             lastStartAt = image.sequenceNr();
         }
-        if (Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+        if (!image.allows(Capability.BALANCER)) {
             return new EventsAndReply(events, unused -> {});
         }
         EventsAndReply balanced = balance(MetadataReplay.replay(image, events), command, image.sequenceNr());

@@ -9,13 +9,12 @@ import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.controller.state.placement.KnownDisks;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
-import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.balance.BalanceOrder;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,7 +59,7 @@ final class BalanceRequests {
         BalanceOrder order = BalanceOrder.named(name)
                 .orElseThrow(() -> invalid("The balancer knows no such order; use 'ottla cluster balance'."));
         boolean undoes = order == BalanceOrder.CANCEL || order == BalanceOrder.UNCORDON;
-        if (!undoes && Feature.OTTLA_VERSION.level(image) < Mover.LEVEL) {
+        if (!undoes && !image.allows(Capability.BALANCER)) {
             throw invalid("The balancer's " + BalanceRun.LEVEL_TOO_LOW + ".");
         }
         BalanceRun run = BalanceRun.of(image);

@@ -5,7 +5,7 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.Mover;
+import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,15 +20,16 @@ import org.apache.kafka.common.protocol.Errors;
  * its level until the operator raises it. It never goes down.
  */
 public final class ClusterLevel {
-    /** Why a cluster at level 1 stores no security state, and the way out. */
-    public static final String TOO_LOW_FOR_SECURITY = "Users, ACLs, quotas and delegation tokens need level 2 of"
-            + " ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
+    /** Why a cluster of a lower level stores no security state, and the way out. */
+    public static final String TOO_LOW_FOR_SECURITY =
+            "Users, ACLs, quotas and delegation tokens need level " + Capability.SECURITY.level()
+                    + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
-    /** Why a cluster below level 4 cannot use the groups of tokens, and the way out. */
-    public static final String TOO_LOW_FOR_GROUPS = "Groups (ottla.token.groups.claim) need level 4 of ottla.version,"
-            + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
+    /** Why a cluster of a lower level cannot use the groups of tokens, and the way out. */
+    public static final String TOO_LOW_FOR_GROUPS =
+            "Groups (ottla.token.groups.claim) need level " + Capability.TOKEN_GROUPS.level() + " of ottla.version,"
+                    + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
 
-    private static final int LEVEL_OF_GROUPS = 4;
     private static final String KEY = Feature.OTTLA_VERSION.key();
     private static final int FIRST = Feature.OTTLA_VERSION.min();
     private static final int NEWEST = Feature.OTTLA_VERSION.max();
@@ -49,7 +50,7 @@ public final class ClusterLevel {
             return List.of(new MetadataEvent.FeatureChanged(KEY, FIRST));
         }
         MetadataEvent raised = new MetadataEvent.ClusterLevelRaised(level);
-        return level < Mover.LEVEL ? List.of(raised) : List.of(raised, BalanceRun.ofNewCluster());
+        return Capability.BALANCER.isAllowedAt(level) ? List.of(raised, BalanceRun.ofNewCluster()) : List.of(raised);
     }
 
     /** How many nodes begin a cluster whose level is not decided. */
@@ -59,12 +60,7 @@ public final class ClusterLevel {
 
     /** Whether the level allows users, ACLs, quotas and tokens, or is not decided yet. */
     public static boolean mayStoreSecurity(MetadataImage image) {
-        return undecided(image) || Feature.OTTLA_VERSION.level(image) > FIRST;
-    }
-
-    /** Whether all nodes apply the ACLs of groups, and read a caller's groups in tickets and forwarded calls. */
-    public static boolean knowsGroups(MetadataImage image) {
-        return Feature.OTTLA_VERSION.level(image) >= LEVEL_OF_GROUPS;
+        return undecided(image) || image.allows(Capability.SECURITY);
     }
 
     /** Whether the cluster is new and still waits for its first nodes. */

@@ -12,6 +12,7 @@ import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,7 +75,7 @@ final class DamageDecisions {
     /** Level 1 cannot store the order. A repair that takes the ISR below its minimum waits for the replicas that are catching up. */
     private static boolean mayRepair(
             BrokerStates brokers, PartitionImage partition, PartitionRules rules, int damaged) {
-        if (!brokers.read(PartitionDraft.SAYS_MORE) || partition.isToBeCopied(damaged)) {
+        if (!brokers.read(Capability.REPLICA_DETAILS) || partition.isToBeCopied(damaged)) {
             return false;
         }
         return !partition.isr().contains(damaged)

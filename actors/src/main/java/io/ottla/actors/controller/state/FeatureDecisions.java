@@ -32,7 +32,10 @@ final class FeatureDecisions {
                     continue;
                 }
                 if (!feature.isOffered(image)) {
-                    throw refusal(update, "It needs level 3 of ottla.version: run 'ottla cluster level --raise'.");
+                    throw refusal(
+                            update,
+                            "It needs level " + feature.neededLevel()
+                                    + " of ottla.version: run 'ottla cluster level --raise'.");
                 }
                 if (feature == Feature.OTTLA_VERSION) {
                     events.add(raise(image, update, reads));

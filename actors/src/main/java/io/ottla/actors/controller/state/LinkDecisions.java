@@ -2,13 +2,13 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.LinkAction;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.mirror.LinkSecrets;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Decides the creation, change and deletion of links. Commands for single topics go to {@link MirrorDecisions}. */
 final class LinkDecisions {
-    private static final int LEVEL = 2;
     private static final int MAX_LINKS = 100;
     private static final int MAX_SETTINGS = 20_000;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,100}");
@@ -37,8 +36,8 @@ final class LinkDecisions {
     }
 
     private static List<MetadataEvent> events(MetadataImage image, ConfigChange change, TopicDecisions topics) {
-        if (Feature.OTTLA_VERSION.level(image) < LEVEL) {
-            throw LinkArguments.invalid("Links need level " + LEVEL
+        if (!image.allows(Capability.LINKS)) {
+            throw LinkArguments.invalid("Links need level " + Capability.LINKS.level()
                     + " of ottla.version. Upgrade all nodes, then raise it with 'ottla cluster level'.");
         }
         String path = change.resource().name();

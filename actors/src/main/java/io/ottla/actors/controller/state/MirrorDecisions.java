@@ -2,7 +2,6 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.MorePartitions;
 import io.ottla.actors.controller.Controller.NewTopic;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.Links;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
@@ -15,6 +14,7 @@ import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,6 @@ import org.apache.kafka.common.protocol.Errors;
 /** Decides one operator command for one mirror. A leader's role changes only together with its epoch. */
 final class MirrorDecisions {
     private static final int DEFAULT_REPLICAS = 3;
-    private static final int FIRST_COPY_LEVEL = 4;
     private static final int MAX_OWNERS_CHARS = 500;
 
     private final MetadataImage image;
@@ -84,7 +83,7 @@ final class MirrorDecisions {
 
     /** The partition begins with the source's oldest records, which expire next. */
     private MirroredPartition copying(MirroredPartition state) {
-        return state.withFirstCopy(Feature.OTTLA_VERSION.level(image) >= FIRST_COPY_LEVEL);
+        return state.withFirstCopy(image.allows(Capability.FIRST_COPY));
     }
 
     private MirrorDraft attach(TopicImage topic) {

@@ -14,6 +14,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,7 +90,7 @@ final class ReassignmentDecisions {
      */
     private static List<MetadataEvent> withFactor(
             MetadataImage image, TopicImage topic, PartitionImage changed, int size, List<MetadataEvent> events) {
-        int factor = new BrokerStates(image).read(PartitionDraft.SAYS_MORE)
+        int factor = new BrokerStates(image).read(Capability.REPLICA_DETAILS)
                 ? commonSize(topic, changed, size)
                 : largestSize(topic, changed, size);
         List<MetadataEvent> result = new ArrayList<>(events);

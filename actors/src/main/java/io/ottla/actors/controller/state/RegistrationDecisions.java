@@ -10,11 +10,11 @@ import io.ottla.actors.controller.Controller.ShutDownProgress;
 import io.ottla.actors.membership.state.BrokerlessEntry;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.DrainedBrokers;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,7 +92,7 @@ final class RegistrationDecisions {
         if (wanted.brokerless().isEmpty()) {
             return Optional.empty();
         }
-        if (Feature.OTTLA_VERSION.level(image) < BrokerlessEntry.LEVEL) {
+        if (!image.allows(Capability.BROKERLESS_NODES)) {
             return Optional.of(BrokerlessEntry.LEVEL_TOO_LOW);
         }
         if (image.brokers().containsKey(wanted.id())) {

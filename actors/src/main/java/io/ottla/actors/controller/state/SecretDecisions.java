@@ -2,12 +2,12 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.SecretReplacement;
 import io.ottla.actors.mirror.LinkSecrets;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +17,6 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Decides when a {@link SecretReplacement} begins and takes its steps. */
 final class SecretDecisions {
-    /** Nodes that read this level take part in a replacement, also while the cluster has a lower one. */
-    private static final int LEVEL = 3;
-
     private SecretDecisions() {}
 
     /**
@@ -30,8 +27,8 @@ final class SecretDecisions {
     static Decision<ConfigResult> alter(MetadataImage image, ConfigChange change, Map<UUID, Integer> reads) {
         SecretReplacement replacement = SecretReplacement.of(image);
         Optional<String> secret = change.values().getOrDefault(SecretReplacement.REPLACE, Optional.empty());
-        Optional<String> obstacle = secret.isPresent() && Feature.OTTLA_VERSION.level(image) < LEVEL
-                ? ClusterLevel.whyNot(image, LEVEL, reads)
+        Optional<String> obstacle = secret.isPresent() && !image.allows(Capability.SECRET_REPLACEMENT)
+                ? ClusterLevel.whyNot(image, Capability.SECRET_REPLACEMENT.level(), reads)
                 : Optional.empty();
         if (obstacle.isPresent()) {
             return new Decision<>(

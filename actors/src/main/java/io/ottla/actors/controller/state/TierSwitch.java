@@ -7,7 +7,6 @@ import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataEvent.MirrorPartitionChange;
 import io.ottla.actors.metadata.MetadataImage;
@@ -17,6 +16,7 @@ import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Decides what a topic's settings and a mirror's cuts mean for tiered storage. */
 public final class TierSwitch {
-    /** Why a cluster below level 3 tiers nothing, and the way out. */
-    public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + TiersImage.LEVEL
+    /** Why a cluster of a lower level tiers nothing, and the way out. */
+    public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + Capability.TIERED_STORAGE.level()
             + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
     private TierSwitch() {}
@@ -135,14 +135,14 @@ public final class TierSwitch {
 
     /** Why a broker refuses these overrides of a topic at the cluster's level. A controller of an older version would accept them. */
     public static Optional<String> findLevelFault(MetadataImage image, Map<String, String> overrides) {
-        return TierSettings.isEnabled(overrides) && Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL
+        return TierSettings.isEnabled(overrides) && !image.allows(Capability.TIERED_STORAGE)
                 ? Optional.of(LEVEL_TOO_LOW)
                 : Optional.empty();
     }
 
     /** Safety rule T15. */
     static void requireLevel(MetadataImage image) {
-        if (Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
+        if (!image.allows(Capability.TIERED_STORAGE)) {
             throw invalid(LEVEL_TOO_LOW);
         }
     }

@@ -9,13 +9,12 @@ import io.ottla.actors.controller.state.partition.PartitionDraft;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
-import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +125,7 @@ public final class TopicDecisions {
     private static List<MetadataEvent> aboveDeletedEpochs(
             MetadataImage image, String name, List<MetadataEvent> events) {
         Integer deleted = image.topics().deletedEpochs().get(name);
-        if (deleted == null || Feature.OTTLA_VERSION.level(image) < TiersImage.LEVEL) {
+        if (deleted == null || !image.allows(Capability.RAISED_EPOCHS)) {
             return events;
         }
         int present = image.topics()

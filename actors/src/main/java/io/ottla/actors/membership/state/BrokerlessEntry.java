@@ -1,5 +1,6 @@
 package io.ottla.actors.membership.state;
 
+import io.ottla.limits.Capability;
 import java.util.Optional;
 
 /**
@@ -7,12 +8,10 @@ import java.util.Optional;
  * older node would expect the controller on it once it is the oldest, and an older controller would give it replicas.
  */
 public final class BrokerlessEntry {
-    /** The level of {@code ottla.version} from which a cluster has such nodes. */
-    public static final int LEVEL = 3;
-
     /** Why a cluster of a lower level refuses one, and the way out. */
-    public static final String LEVEL_TOO_LOW = "a node without the role broker needs level " + LEVEL
-            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
+    public static final String LEVEL_TOO_LOW =
+            "a node without the role broker needs level " + Capability.BROKERLESS_NODES.level()
+                    + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
 
     /** The level that a member reports until it serves. Earlier releases report none, which reads as 0. */
     public static final int LEVEL_UNKNOWN = -1;
@@ -21,7 +20,7 @@ public final class BrokerlessEntry {
 
     /** Why the node must not join the cluster of a node that reports this. */
     public static Optional<String> refusal(Standing standing, int level) {
-        if (standing != Standing.UP || level == LEVEL_UNKNOWN || level >= LEVEL) {
+        if (standing != Standing.UP || level == LEVEL_UNKNOWN || Capability.BROKERLESS_NODES.isAllowedAt(level)) {
             return Optional.empty();
         }
         return Optional.of(LEVEL_TOO_LOW);
@@ -29,7 +28,7 @@ public final class BrokerlessEntry {
 
     /** Where that node stands for {@link Joining}: it is a way in only once it has told a level that suffices. */
     public static Standing standing(Standing told, int level) {
-        return told == Standing.UP && level < LEVEL ? Standing.JOINING : told;
+        return told == Standing.UP && !Capability.BROKERLESS_NODES.isAllowedAt(level) ? Standing.JOINING : told;
     }
 
     /** Why a node cannot drop its broker, and the way out. */

@@ -23,12 +23,6 @@ public record TiersImage(
         PSet<Integer> cutOff,
         PMap<Uuid, TieredTopic> topics,
         PMap<Uuid, Tombstone> tombstones) {
-    /** The cluster level that tiered storage needs (safety rule T15). */
-    public static final int LEVEL = 3;
-
-    /** The level from which brokers report outages, and ask for repairs and take-overs. */
-    public static final int REPAIR_LEVEL = 4;
-
     /** Of a cluster without a store. */
     public static final TiersImage EMPTY = new TiersImage(
             Optional.empty(), HashTreePSet.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());

@@ -34,18 +34,18 @@ class ClusterLevelTest {
     @Test
     void aClusterThatOneNodeBeginsHasTheNewestLevelFromItsFirstEvent() {
         assertThat(level(MetadataReplay.replay(MetadataImage.EMPTY, ClusterLevel.begin(1))))
-                .isEqualTo(4);
+                .isEqualTo(5);
     }
 
     @ParameterizedTest
-    @CsvSource({"4,4", "3,3", "2,2", "0,1", "5,4"})
+    @CsvSource({"5,5", "4,4", "3,3", "2,2", "0,1", "6,5"})
     void aNewClusterTakesTheHighestLevelThatAllItsFirstNodesReadBeforeAnyServes(int secondReads, int level) {
         NewCluster cluster = new NewCluster();
-        cluster.registerAndAskToServe(1, 4);
+        cluster.registerAndAskToServe(1, 5);
         cluster.registerAndAskToServe(2, secondReads);
         assertThat(cluster.image.brokers().values()).hasSize(2).allMatch(BrokerImage::fenced);
 
-        cluster.registerAndAskToServe(3, 4);
+        cluster.registerAndAskToServe(3, 5);
 
         assertThat(level(cluster.image)).isEqualTo(level);
         assertThat(cluster.image.liveBroker(3)).isPresent();

@@ -13,7 +13,7 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * @param deadLetterTopic where failed records go; empty for nowhere
  * @param copiesRecords whether a dead letter has the record's key, value and headers
  * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
- * @param atLevel4 whether leases, delays and drops are stored, and finished records make room at once
+ * @param storesLeases whether leases, delays and drops are stored, and finished records make room at once
  */
 public record DeliveryRules(
         int lockMs,
@@ -26,10 +26,7 @@ public record DeliveryRules(
         boolean copiesRecords,
         int backoffMs,
         int maxBackoffMs,
-        boolean atLevel4) {
-    /** The level of ottla.version that {@link #atLevel4} stands for. */
-    public static final int LEVEL = 4;
-
+        boolean storesLeases) {
     /** While so many records of a partition are delayed, it delivers no new ones. */
     static final int MAX_DELAYED = 10_000;
 

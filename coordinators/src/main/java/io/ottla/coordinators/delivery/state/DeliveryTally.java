@@ -49,7 +49,7 @@ public record DeliveryTally(
     /** How many new records may be delivered; 0 or less for none. */
     long room(DeliveryRules rules) {
         long inFlight = endOffset - startOffset;
-        return rules.atLevel4()
+        return rules.storesLeases()
                 ? Math.min(rules.maxInFlight() - (inFlight - complete - delayed), DeliveryRules.MAX_DELAYED - delayed)
                 : rules.maxInFlight() - inFlight;
     }

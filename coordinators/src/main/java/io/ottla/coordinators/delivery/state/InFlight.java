@@ -168,7 +168,7 @@ final class InFlight {
      */
     boolean removeBelow(long offset, DeliveryRules rules) {
         Predicate<Standing> open = standing -> standing.state() == DeliveryState.AVAILABLE
-                || (standing.state() == DeliveryState.ACQUIRED && !rules.atLevel4());
+                || (standing.state() == DeliveryState.ACQUIRED && !rules.storesLeases());
         long waited = Math.max(0, offset - end);
         boolean any = waited > 0;
         for (Run run : overlapping(0, offset - 1)) {

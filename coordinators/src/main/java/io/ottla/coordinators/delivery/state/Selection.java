@@ -128,7 +128,7 @@ public final class Selection {
         if (first > last || full) {
             return;
         }
-        if (!rules.atLevel4()) {
+        if (!rules.storesLeases()) {
             room = records.start() + rules.maxInFlight() - first;
         }
         if (room <= 0 || throttled) {

@@ -102,17 +102,17 @@ public final class SharePartition {
         if (version.isEmpty()) {
             return Optional.empty();
         }
-        boolean atLevel4 = host.rules().atLevel4();
+        boolean storesLeases = host.rules().storesLeases();
         StateRequest request = records == null
-                ? new StateRequest.Read(id, leaderEpoch, atLevel4 ? revision.writer() : 0, host.epochs())
-                : new StateRequest.Write(id, toStore(records, atLevel4));
+                ? new StateRequest.Read(id, leaderEpoch, storesLeases ? revision.writer() : 0, host.epochs())
+                : new StateRequest.Write(id, toStore(records, storesLeases));
         return Optional.of(new StateCall(loads, version.getAsLong(), request));
     }
 
     /** A write that changes nothing keeps the last one's sequence, so that it costs no record. */
-    private StoredState toStore(InFlight inFlight, boolean atLevel4) {
-        List<StateBatch> batches = storedForm.batches(inFlight, atLevel4);
-        if (!atLevel4) {
+    private StoredState toStore(InFlight inFlight, boolean storesLeases) {
+        List<StateBatch> batches = storedForm.batches(inFlight, storesLeases);
+        if (!storesLeases) {
             return new StoredState(stateEpoch, leaderEpoch, inFlight.start(), batches);
         }
         if (sent.startOffset() != inFlight.start() || !sent.batches().equals(batches)) {

@@ -43,14 +43,14 @@ record StoredRecords(long wallAheadMs) {
     }
 
     /** What a later leader needs. A record that a member holds is stored as it was before this delivery. At level 4 no offset is left out. */
-    List<StateBatch> batches(InFlight records, boolean atLevel4) {
+    List<StateBatch> batches(InFlight records, boolean storesLeases) {
         List<StateBatch> batches = new ArrayList<>(records.runs().size());
         for (Run run : records.runs()) {
             Standing standing = run.standing();
             standing =
                     standing.state() == DeliveryState.ACQUIRED && !standing.isLeased() ? standing.unused() : standing;
-            if (atLevel4 || standing.state() != DeliveryState.AVAILABLE || standing.deliveryCount() > 0) {
-                Note note = atLevel4 ? note(standing) : Note.NONE;
+            if (storesLeases || standing.state() != DeliveryState.AVAILABLE || standing.deliveryCount() > 0) {
+                Note note = storesLeases ? note(standing) : Note.NONE;
                 batches.add(new StateBatch(run.first(), run.last(), standing.state(), standing.deliveryCount(), note));
             }
         }

@@ -30,7 +30,7 @@ class LeasesTest {
 
     @BeforeEach
     void raise() {
-        queue.atLevel4 = true;
+        queue.storesLeases = true;
         queue.sync();
     }
 
@@ -376,7 +376,7 @@ class LeasesTest {
         old.partition.acknowledge(
                 "java", List.of(new Acknowledgement(1, 1, AcknowledgementType.RELEASE)), any -> {}, 0);
         List<StateCall> late = new ArrayList<>(List.of(old.partition.takeCall(0).orElseThrow()));
-        old.atLevel4 = true;
+        old.storesLeases = true;
         for (long offset : List.of(2L, 3L)) {
             old.pass(1_000);
             old.partition.acknowledge(

@@ -23,7 +23,7 @@ final class TestQueue implements SharePartition.Host {
     String deadLetterTopic = "";
     LongPredicate deliverable = offset -> true;
     int backoffMs;
-    boolean atLevel4;
+    boolean storesLeases;
     long nowMs;
     SharePartition partition;
     private int leaderEpoch;
@@ -47,7 +47,7 @@ final class TestQueue implements SharePartition.Host {
                 false,
                 backoffMs,
                 MAX_BACKOFF_MS,
-                atLevel4);
+                storesLeases);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class LeaderTerm implements SharePartition.Host {
                 false,
                 20,
                 50,
-                world.isAtLevel4());
+                world.storesLeases());
     }
 
     @Override

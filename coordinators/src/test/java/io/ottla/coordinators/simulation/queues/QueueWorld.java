@@ -55,7 +55,7 @@ final class QueueWorld implements Workload {
         return cluster().time().nowMs();
     }
 
-    boolean isAtLevel4() {
+    boolean storesLeases() {
         // From level 4, the writer's number would fence a former leader too.
         return nowMs() >= raisedAtMs && keeps(QueueRule.FENCE_LEADERS);
     }

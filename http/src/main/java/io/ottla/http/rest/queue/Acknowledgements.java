@@ -69,7 +69,7 @@ public final class Acknowledgements {
                         "The receipt is not valid: this cluster did not give it to " + call.caller() + " for the group "
                                 + group)));
             } else if (said.verdict().needsStoredLease()) {
-                outcome.complete(refused(QueueErrors.needsLevel4()));
+                outcome.complete(refused(QueueErrors.needsStoredLeases()));
             } else if (receipt.node() == peers.ownId()) {
                 tell(queues.acknowledge(receipt, said.verdict().type()), outcome);
             } else if (PassedCall.isOne(call.request())) {

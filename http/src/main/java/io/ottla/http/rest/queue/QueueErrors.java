@@ -1,6 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.kafka.KafkaFailures;
+import io.ottla.limits.Capability;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
@@ -88,7 +89,8 @@ public final class QueueErrors {
     private static HttpError noShareGroups() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "The cluster has no share groups: they need cluster level 3 and share.version 1 or higher");
+                "The cluster has no share groups: they need cluster level " + Capability.SHARE_GROUPS.level()
+                        + " and share.version 1 or higher");
     }
 
     private static HttpError forbidden(QueueId queue, String resource) {
@@ -116,9 +118,10 @@ public final class QueueErrors {
                 });
     }
 
-    static HttpError needsLevel4() {
+    static HttpError needsStoredLeases() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "A delay or a reason needs a lease from an Ottla cluster at level 4. The lease runs on: repeat the call without");
+                "A delay or a reason needs a lease from an Ottla cluster at level " + Capability.STORED_LEASES.level()
+                        + ". The lease runs on: repeat the call without");
     }
 }

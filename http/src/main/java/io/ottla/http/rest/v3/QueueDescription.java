@@ -4,6 +4,7 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.admin.group.QueueCounts;
+import io.ottla.limits.Capability;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -49,7 +50,8 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
                     throw HttpError.coded(
                             UNKNOWN,
                             "The leader of partition " + one.partition()
-                                    + " does not answer, or its cluster is no Ottla at level 4");
+                                    + " does not answer, or its cluster is no Ottla at level "
+                                    + Capability.STORED_LEASES.level());
                 });
         ObjectNode queue = Json.object().put("kind", "KafkaQueue");
         queue.putObject("metadata").put("self", links.url("share-groups", group, "topics", topic));

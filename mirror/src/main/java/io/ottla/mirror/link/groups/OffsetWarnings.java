@@ -1,5 +1,6 @@
 package io.ottla.mirror.link.groups;
 
+import io.ottla.limits.Capability;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,8 @@ public final class OffsetWarnings {
 
     private static final String NO_SHARE_GROUPS =
             "the start offsets of share groups are not copied, because this cluster has no"
-                    + " share groups: they need level 3 of ottla.version and share.version=1";
+                    + " share groups: they need level " + Capability.SHARE_GROUPS.level()
+                    + " of ottla.version and share.version=1";
 
     private final Map<String, String> reasonsByTopic = new HashMap<>();
     private final Set<String> examined = new HashSet<>();

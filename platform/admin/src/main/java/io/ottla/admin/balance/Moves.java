@@ -5,6 +5,7 @@ import static io.ottla.clients.KafkaResults.result;
 import io.ottla.admin.InvalidChoiceException;
 import io.ottla.admin.Partitions;
 import io.ottla.admin.Settings;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +35,7 @@ public final class Moves {
     /** The controller removes this setting when the last move of an operator has ended. */
     private static final String THROTTLE = "ottla.move.bytes.per.second";
 
-    private static final String LEVEL = "ottla.version";
-    private static final int THROTTLE_LEVEL = 3;
+    private static final String FEATURE = "ottla.version";
 
     private final Admin admin;
 
@@ -111,10 +111,10 @@ public final class Moves {
         }
         FinalizedVersionRange level = result(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
-                .get(LEVEL);
-        if (level == null || level.maxVersionLevel() < THROTTLE_LEVEL) {
-            throw new InvalidRequestException(
-                    "a throttle needs level " + THROTTLE_LEVEL + " of " + LEVEL + "; see 'ottla cluster level'");
+                .get(FEATURE);
+        if (level == null || !Capability.MOVE_THROTTLE.isAllowedAt(level.maxVersionLevel())) {
+            throw new InvalidRequestException("a throttle needs level " + Capability.MOVE_THROTTLE.level() + " of "
+                    + FEATURE + "; see 'ottla cluster level'");
         }
         Settings.ofCluster(admin).set(Map.of(THROTTLE, Long.toString(bytesPerSecond)));
     }

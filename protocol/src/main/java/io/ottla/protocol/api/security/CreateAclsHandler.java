@@ -7,6 +7,7 @@ import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.reply.Reply;
+import io.ottla.limits.Capability;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
@@ -64,7 +65,7 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
     private Acl enforceable(Acl acl) {
         if (acl.principal().startsWith(Caller.GROUP_PREFIX)
                 && Authorizers.hasGroups(broker.settings().get())
-                && !ClusterLevel.knowsGroups(broker.metadata().image())) {
+                && !broker.metadata().image().allows(Capability.TOKEN_GROUPS)) {
             throw Errors.UNSUPPORTED_VERSION.exception(ClusterLevel.TOO_LOW_FOR_GROUPS);
         }
         return acl;

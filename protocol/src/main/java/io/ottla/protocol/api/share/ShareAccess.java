@@ -5,6 +5,7 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.state.consumer.GroupError;
+import io.ottla.limits.Capability;
 import io.ottla.protocol.api.ClusterView;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -25,7 +26,7 @@ final class ShareAccess {
         if (Feature.SHARE_VERSION.level(cluster.image()) == 0) {
             String needed = Feature.SHARE_VERSION.isOffered(cluster.image())
                     ? "share.version=1 or higher"
-                    : "level 3 of ottla.version";
+                    : "level " + Capability.SHARE_GROUPS.level() + " of ottla.version";
             return Optional.of(GroupError.of(Errors.UNSUPPORTED_VERSION, "Share groups need " + needed + "."));
         }
         if (!cluster.allows(operation, Resource.group(group))) {

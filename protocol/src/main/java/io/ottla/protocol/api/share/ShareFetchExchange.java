@@ -88,7 +88,7 @@ final class ShareFetchExchange {
         this.reply = reply;
         this.wishes = OwnField.of(request, 1).map(ByteBuffer::get);
         this.forLeases =
-                (wishes.orElse((byte) 0) & WANTS_LEASES) != 0 && session.rules().atLevel4();
+                (wishes.orElse((byte) 0) & WANTS_LEASES) != 0 && session.rules().storesLeases();
     }
 
     /** Runs on the event loop, as the session's request. */

@@ -71,7 +71,7 @@ final class ShareOffsetsOfGroup {
             refuse(refusal.get());
             return;
         }
-        added = broker.shares().isAtLevel4() ? description.added() : PartitionSet.EMPTY;
+        added = broker.shares().storesLeases() ? description.added() : PartitionSet.EMPTY;
         PartitionSet all = description.initialized().plus(added);
         for (Uuid id : all.topics()) {
             cluster.image()

@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.Feature;
 import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.group.state.streams.StreamsStatus;
 import io.ottla.coordinators.group.state.streams.Topology;
+import io.ottla.limits.Capability;
 import io.ottla.protocol.api.ClusterView;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ final class StreamsAccess {
         if (Feature.STREAMS_VERSION.level(cluster.image()) == 0) {
             String needed = Feature.STREAMS_VERSION.isOffered(cluster.image())
                     ? "streams.version=1"
-                    : "level 3 of ottla.version";
+                    : "level " + Capability.STREAMS_GROUPS.level() + " of ottla.version";
             return Optional.of(GroupError.of(Errors.UNSUPPORTED_VERSION, "Streams groups need " + needed + "."));
         }
         if (!cluster.broker()

@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.balance.BalanceMode;
 import io.ottla.balance.BalanceOrder;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,9 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
     /** Where it is stored, and the resource through which clients describe and order a run. */
     public static final ConfigResource PLACE = ConfigResource.topic(BalanceOrder.RESOURCE);
 
-    /** Why a cluster below level 3 only plans, and the way out. */
-    public static final String LEVEL_TOO_LOW =
-            "moves need level 3 of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
+    /** Why a cluster of a lower level only plans, and the way out. */
+    public static final String LEVEL_TOO_LOW = "moves need level " + Capability.BALANCER.level()
+            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
 
     private static final String EXECUTE = "execute";
     private static final String DRAIN = "drain";

@@ -1,11 +1,10 @@
 package io.ottla.actors.controller.state.balance;
 
 import io.ottla.actors.metadata.DrainedBrokers;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
-import io.ottla.actors.metadata.Mover;
 import io.ottla.balance.BalanceMode;
 import io.ottla.balance.BalanceStatus.Pause;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +20,7 @@ final class Pauses {
         if (settings.mode() == BalanceMode.OFF) {
             return Optional.of(PauseReason.OFF.because(BalanceMode.SETTING + " is off"));
         }
-        return Feature.OTTLA_VERSION.level(image) < Mover.LEVEL
+        return !image.allows(Capability.BALANCER)
                 ? Optional.of(PauseReason.LEVEL.because(BalanceRun.LEVEL_TOO_LOW))
                 : Optional.empty();
     }

@@ -1,8 +1,8 @@
 package io.ottla.actors.controller.state.partition;
 
 import io.ottla.actors.metadata.BrokerImage;
-import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.Capability;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -20,9 +20,9 @@ public record BrokerStates(MetadataImage image) {
         return image.liveBroker(id).isPresent();
     }
 
-    /** Whether all of them read the metadata of this level of {@code ottla.version}. */
-    public boolean read(int level) {
-        return Feature.OTTLA_VERSION.level(image) >= level;
+    /** Whether the cluster's level says that all of them read the metadata of this capability. */
+    public boolean read(Capability capability) {
+        return image.allows(capability);
     }
 
     /** Whether this is the registered process of the broker; an epoch of -1 is not known and agrees (KIP-903). */

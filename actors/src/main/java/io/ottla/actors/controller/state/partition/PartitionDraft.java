@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,9 +26,6 @@ import org.apache.kafka.common.Uuid;
  * </pre>
  */
 public final class PartitionDraft {
-    /** The level of ottla.version from which on a partition says whose copy was lost, and how many it is to have. */
-    public static final int SAYS_MORE = 2;
-
     private final Uuid topicId;
     private final PartitionImage before;
     private final PartitionRules rules;
@@ -97,19 +95,19 @@ public final class PartitionDraft {
 
     /** An operator gives the partition another number of replicas. Where older nodes would not read that, its topic gets it. */
     public PartitionDraft meantToHave(int replicasOfItsOwn) {
-        copies = brokers.read(SAYS_MORE) ? replicasOfItsOwn : 0;
+        copies = brokers.read(Capability.REPLICA_DETAILS) ? replicasOfItsOwn : 0;
         return this;
     }
 
     /** Names who begins the reassignment, where all nodes read that. */
     public PartitionDraft movedBy(Mover who) {
-        mover = Optional.of(who).filter(unused -> brokers.read(Mover.LEVEL));
+        mover = Optional.of(who).filter(unused -> brokers.read(Capability.BALANCER));
         return this;
     }
 
     /** An operator places the partition, or hands it back to the balancer. Older nodes would not read that. */
     public PartitionDraft pinned(boolean byOperator) {
-        pinned = byOperator && brokers.read(Mover.LEVEL);
+        pinned = byOperator && brokers.read(Capability.BALANCER);
         return this;
     }
 
@@ -289,7 +287,7 @@ public final class PartitionDraft {
         } while (completeReassignment());
         emptied.removeAll(isr);
         emptied.retainAll(replicas);
-        if (!brokers.read(SAYS_MORE)) {
+        if (!brokers.read(Capability.REPLICA_DETAILS)) {
             rememberByOrder();
         }
         return difference();
@@ -371,7 +369,7 @@ public final class PartitionDraft {
      */
     private boolean isStillOffline(int id) {
         boolean wasLast = !before.hasLeader() && before.lastKnownLeader() == id;
-        boolean failed = brokers.read(SAYS_MORE)
+        boolean failed = brokers.read(Capability.REPLICA_DETAILS)
                 ? before.emptied().contains(id)
                 : before.elr().isEmpty();
         return wasLast && failed && returned != id && !logs().logs().containsKey(id);

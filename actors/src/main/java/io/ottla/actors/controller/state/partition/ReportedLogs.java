@@ -6,6 +6,7 @@ import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.limits.Capability;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,9 +21,6 @@ import org.apache.kafka.common.Uuid;
  * controller asks again. Owned by one {@code ControllerDecisions}.
  */
 public final class ReportedLogs {
-    /** A process that reads this level of {@code ottla.version} reports its logs, at every level of the cluster. */
-    public static final int LEVEL = 4;
-
     /** For rules without a controller that asks: no election waits. */
     static final ReportedLogs NONE = new ReportedLogs(false);
 
@@ -177,10 +175,12 @@ public final class ReportedLogs {
      * known leader that waits for one that is offline. At level 1 every controller would, so there each live process must be known.
      */
     public boolean areAwaited(BrokerStates brokers) {
-        return brokers.read(LEVEL)
+        return brokers.read(Capability.LOG_REPORTS)
                 || brokers.image().brokers().values().stream().allMatch(broker -> {
                     Integer level = reads.get(broker.incarnation());
-                    return level == null ? broker.fenced() || brokers.read(PartitionDraft.SAYS_MORE) : level >= LEVEL;
+                    return level == null
+                            ? broker.fenced() || brokers.read(Capability.REPLICA_DETAILS)
+                            : Capability.LOG_REPORTS.isAllowedAt(level);
                 });
     }
 

@@ -1,0 +1,66 @@
+package io.ottla.limits;
+
+/**
+ * What a cluster may write or send only from a certain level of the feature {@code ottla.version} on, because older versions cannot
+ * read it. A released capability keeps its level, and a new one takes the level of the version in development.
+ */
+public enum Capability {
+    /** SCRAM users, delegation tokens, ACLs and quotas in the metadata. */
+    SECURITY(2),
+    /** Links, and the state of their mirrors. */
+    LINKS(2),
+    /** A partition stores whose copy was lost, which replicas are to be copied again, and how many replicas it is to have. */
+    REPLICA_DETAILS(2),
+    /** The event that skips leader epochs after a quorum recovery. */
+    SKIPPED_EPOCHS(2),
+    /** The Schema Registry gives guids, inherits settings and prints Protobuf files as Confluent's does. */
+    STANDARD_SCHEMAS(2),
+
+    /** A partition stores its mover and its pin, and brokers read the balancer's messages. */
+    BALANCER(3),
+    /** The controller throttles an operator's moves. */
+    MOVE_THROTTLE(3),
+    /** Share groups (KIP-932). */
+    SHARE_GROUPS(3),
+    /** Streams groups (KIP-1071). */
+    STREAMS_GROUPS(3),
+    /** Tiered storage (safety rule T15). */
+    TIERED_STORAGE(3),
+    /** A recreated topic begins above the leader epochs of the deleted one. */
+    RAISED_EPOCHS(3),
+    /** Nodes without the role broker. */
+    BROKERLESS_NODES(3),
+    /** Replacing the cluster's secret. It also works in a cluster of a lower level, once every node reads this one. */
+    SECRET_REPLACEMENT(3),
+    /** Nodes bundle the messages that they send to each other. */
+    BUNDLES(3),
+
+    /** The write-ahead log. Older versions would start without the records that are only in it. */
+    WRITE_AHEAD_LOG(4),
+    /** Nodes apply the ACLs of groups, and read a caller's groups in tickets and forwarded calls. */
+    TOKEN_GROUPS(4),
+    /** Share groups store leases, delays and drops, and finished records make room at once. */
+    STORED_LEASES(4),
+    /** Brokers report outages of the store, and ask for repairs and take-overs. */
+    TIER_REPAIR(4),
+    /** A mirrored partition stores that it has never caught up. */
+    FIRST_COPY(4),
+    /** Elections wait for replicas to report their logs. A process that reads this level reports them in a cluster of any level. */
+    LOG_REPORTS(4);
+
+    private final int level;
+
+    Capability(int level) {
+        this.level = level;
+    }
+
+    /** The lowest level that allows it. */
+    public int level() {
+        return level;
+    }
+
+    /** Whether a cluster of this level has it, or a process that reads up to this level. */
+    public boolean isAllowedAt(int level) {
+        return level >= this.level;
+    }
+}
