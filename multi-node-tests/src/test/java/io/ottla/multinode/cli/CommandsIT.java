@@ -10,6 +10,7 @@ import io.ottla.multinode.harness.Ottla;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,7 +23,7 @@ class CommandsIT {
     private static final int USAGE = 2;
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void followsATopicAsItGrows() {
@@ -40,7 +41,8 @@ class CommandsIT {
     void dumpsALogFileWithoutABroker() {
         JavaClients.createTopic(NODE.bootstrap(), "dumped", 1, Map.of());
         JavaClients.produce(NODE.bootstrap(), "dumped", 0, 3);
-        Path log = Folders.find(NODE.process().data(), "dumped-0", ".log").get(0);
+        Path replica = NODE.process().folderOf(new TopicPartition("dumped", 0)).orElseThrow();
+        Path log = Folders.find(replica, "dumped-0", ".log").get(0);
         assertThat(Ottla.run("log", "dump", log.toString()).output()).contains("0", "2");
     }
 

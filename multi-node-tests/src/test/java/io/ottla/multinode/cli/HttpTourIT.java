@@ -25,7 +25,7 @@ class HttpTourIT {
     private static final Pattern BLOCK = Pattern.compile("```\n(.*?)```", Pattern.DOTALL);
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void doesWhatItSays() throws IOException {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("part:queues")
 class QueuesPageIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void doesWhatItSays(@TempDir Path folder) throws IOException {

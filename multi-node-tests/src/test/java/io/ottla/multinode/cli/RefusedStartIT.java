@@ -3,6 +3,7 @@ package io.ottla.multinode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.ClientProcess;
+import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Ottla;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("part:cli")
 class RefusedStartIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @TempDir
     Path dir;
@@ -89,9 +90,8 @@ class RefusedStartIT {
     }
 
     private static void copyMetaProperties(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file :
-                    files.filter(path -> path.endsWith("meta.properties")).toList()) {
+        for (Path file : Folders.files(from)) {
+            if (file.endsWith("meta.properties")) {
                 Path copy = to.resolve(from.relativize(file));
                 Files.createDirectories(copy.getParent());
                 Files.copy(file, copy);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("part:clients")
 class ClientsOfEveryYearIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     static Stream<Path> libraries() throws Exception {
         return Stream.concat(Clients.javaLibraries().stream(), Stream.of(source(KafkaProducer.class)));

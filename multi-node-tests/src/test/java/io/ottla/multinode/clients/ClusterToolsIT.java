@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's own tools for what concerns the cluster as a whole: leaders, places, quorum, features. */
+/** Kafka's own tools for what concerns the cluster as a whole: leaders, places, quorum, features, settings. */
 @Tag("long")
 @Tag("part:clients")
 class ClusterToolsIT {
@@ -73,6 +73,19 @@ class ClusterToolsIT {
         assertThat(reassign("--reassignment-json-file", plan.toString(), "--verify"))
                 .contains("Reassignment of partition moved-0 is completed.");
         assertThat(reassign("--list")).contains("No partition reassignments found.");
+    }
+
+    @Test
+    void configuresBrokers() {
+        configs("--entity-type", "brokers", "--entity-default", "--alter", "--add-config", "log.cleaner.threads=2");
+        assertThat(configs("--entity-type", "brokers", "--entity-default", "--describe"))
+                .contains("log.cleaner.threads=2");
+        assertThat(configs("--entity-type", "brokers", "--entity-name", "1", "--describe", "--all"))
+                .contains("log.segment.bytes=");
+    }
+
+    private static String configs(String... arguments) {
+        return tool("ConfigCommand", arguments);
     }
 
     private static String reassign(String... arguments) {

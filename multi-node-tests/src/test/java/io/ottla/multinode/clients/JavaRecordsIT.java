@@ -32,7 +32,7 @@ class JavaRecordsIT {
     private static final long FIRST_MS = System.currentTimeMillis() - 60_000;
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})

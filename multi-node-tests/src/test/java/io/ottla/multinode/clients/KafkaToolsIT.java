@@ -28,7 +28,7 @@ class KafkaToolsIT {
             Pattern.compile("^\\| (\\w+) \\| ([0-9 to]+) \\| [0-9 to]+ \\|$", Pattern.MULTILINE);
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void createsListsDescribesAltersAndDeletesTopics() {
@@ -148,14 +148,14 @@ class KafkaToolsIT {
         JavaClients.createTopic(NODE.bootstrap(), "jobs", 1, Map.of());
         JavaClients.produce(NODE.bootstrap(), "jobs", 0, 5);
         String groups = "org.apache.kafka.tools.consumer.group.ShareGroupCommand";
-        tool(groups, "--reset-offsets", "--group", "workers", "--topic", "jobs", "--to-earliest", "--execute");
+        tool(groups, "--reset-offsets", "--group", "tools-workers", "--topic", "jobs", "--to-earliest", "--execute");
 
         assertThat(tool(
                         "org.apache.kafka.tools.consumer.ConsoleShareConsumer",
                         "--topic",
                         "jobs",
                         "--group",
-                        "workers",
+                        "tools-workers",
                         "--max-messages",
                         "5",
                         "--timeout-ms",
@@ -165,8 +165,9 @@ class KafkaToolsIT {
                         "--formatter-property",
                         "print.delivery=true"))
                 .contains("Offset:0\tDelivery:1", "Offset:4\tDelivery:1");
-        assertThat(tool(groups, "--describe", "--group", "workers")).containsPattern("workers +jobs +0 +5 +0");
-        assertThat(tool(groups, "--delete", "--group", "workers")).contains("successful");
+        assertThat(tool(groups, "--describe", "--group", "tools-workers"))
+                .containsPattern("tools-workers +jobs +0 +5 +0");
+        assertThat(tool(groups, "--delete", "--group", "tools-workers")).contains("successful");
     }
 
     /** The documented table is generated from the handlers; this is what a node answers. */
@@ -227,7 +228,7 @@ class KafkaToolsIT {
 
     @Test
     @Tag("long")
-    void configuresTopicsAndBrokers() {
+    void configuresTopics() {
         JavaClients.createTopic(NODE.bootstrap(), "configured", 1, Map.of());
         configs(
                 "--entity-type",
@@ -242,12 +243,6 @@ class KafkaToolsIT {
         configs("--entity-type", "topics", "--entity-name", "configured", "--alter", "--delete-config", "retention.ms");
         assertThat(configs("--entity-type", "topics", "--entity-name", "configured", "--describe"))
                 .doesNotContain("retention.ms=5000");
-
-        configs("--entity-type", "brokers", "--entity-default", "--alter", "--add-config", "log.cleaner.threads=2");
-        assertThat(configs("--entity-type", "brokers", "--entity-default", "--describe"))
-                .contains("log.cleaner.threads=2");
-        assertThat(configs("--entity-type", "brokers", "--entity-name", "1", "--describe", "--all"))
-                .contains("log.segment.bytes=");
     }
 
     private static String topics(String... arguments) {

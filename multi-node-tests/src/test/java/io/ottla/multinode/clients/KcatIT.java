@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("part:clients")
 class KcatIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "snappy", "lz4", "zstd"})

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("part:clients")
 class OldJavaClientsIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @ParameterizedTest
     @ValueSource(strings = {"2.1.1", "2.8.2"})

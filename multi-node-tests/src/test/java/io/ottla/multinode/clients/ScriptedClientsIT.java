@@ -19,7 +19,7 @@ class ScriptedClientsIT {
     private static final int RECORDS_PER_CODEC = 10;
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void livesAWholeLifeWithKafkaJs() {

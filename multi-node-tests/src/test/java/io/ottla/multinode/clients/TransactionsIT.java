@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("part:clients")
 class TransactionsIT {
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @Test
     void kafkaJsCommitsAbortsAndFences() {

@@ -33,7 +33,7 @@ class FlowIT {
     private static final String COPY = "apache.orders";
 
     @RegisterExtension
-    static final NodeExtension HERE = NodeExtension.withDefaults();
+    static final NodeExtension HERE = NodeExtension.shared();
 
     @RegisterExtension
     final Peers peers = new Peers();

@@ -14,21 +14,32 @@ import org.opentest4j.TestAbortedException;
  */
 public final class NodeExtension implements BeforeAllCallback, AfterTestExecutionCallback, AfterAllCallback {
     private final UnaryOperator<NodeSettings> adjustment;
+    private final boolean shared;
     private Optional<OttlaProcess> node = Optional.empty();
     private boolean failed;
 
-    private NodeExtension(UnaryOperator<NodeSettings> adjustment) {
+    private NodeExtension(UnaryOperator<NodeSettings> adjustment, boolean shared) {
         this.adjustment = adjustment;
+        this.shared = shared;
     }
 
-    /** A node with default settings. */
+    /**
+     * The node with default settings that the classes of a JVM share, in any order. The class must not stop it, change its settings,
+     * install plugins or expect it to be empty. Its topics are deleted after it. Its groups, transactional ids and subjects stay, so their
+     * names must be its own.
+     */
+    public static NodeExtension shared() {
+        return new NodeExtension(settings -> settings, true);
+    }
+
+    /** A node of its own with default settings. */
     public static NodeExtension withDefaults() {
-        return new NodeExtension(settings -> settings);
+        return with(settings -> settings);
     }
 
     /** A node with settings of its own. */
     public static NodeExtension with(UnaryOperator<NodeSettings> adjustment) {
-        return new NodeExtension(adjustment);
+        return new NodeExtension(adjustment, false);
     }
 
     /** The node. */
@@ -49,7 +60,10 @@ public final class NodeExtension implements BeforeAllCallback, AfterTestExecutio
     @Override
     public void beforeAll(ExtensionContext context) {
         String name = context.getRequiredTestClass().getSimpleName();
-        node = Optional.of(OttlaProcess.start(adjustment.apply(NodeSettings.named(name))));
+        node = Optional.of(
+                shared
+                        ? SharedNode.of(context).take(context)
+                        : OttlaProcess.start(adjustment.apply(NodeSettings.named(name))));
     }
 
     @Override
@@ -62,10 +76,21 @@ public final class NodeExtension implements BeforeAllCallback, AfterTestExecutio
 
     @Override
     public void afterAll(ExtensionContext context) {
-        if (failed) {
-            node.ifPresent(OttlaProcess::close);
+        if (node.isEmpty()) {
+            return;
+        }
+        if (shared
+                && (failed
+                        || context.getExecutionException()
+                                .filter(NodeExtension::isFailure)
+                                .isPresent())) {
+            SharedNode.of(context).retire();
+        } else if (shared) {
+            SharedNode.of(context).release();
+        } else if (failed) {
+            process().close();
         } else {
-            node.ifPresent(OttlaProcess::closeAndForget);
+            process().closeAndForget();
         }
     }
 

@@ -28,7 +28,7 @@ class StreamsTracesIT {
     private static final Map<String, String> TRACE_OF_WORD = Map.of("one", "1".repeat(32), "two", "2".repeat(32));
 
     @RegisterExtension
-    static final NodeExtension NODE = NodeExtension.withDefaults();
+    static final NodeExtension NODE = NodeExtension.shared();
 
     @RegisterExtension
     final Peers peers = new Peers();
