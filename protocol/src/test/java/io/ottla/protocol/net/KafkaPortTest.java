@@ -149,11 +149,23 @@ class KafkaPortTest {
     @Test
     void answersNothingUntilItServes() throws IOException {
         KafkaPort early = KafkaPort.bind(settings(), metrics);
-        try (Socket client = new Socket()) {
-            client.connect(early.addresses().get(0));
+        try (SocketChannel channel = SocketChannel.open(early.addresses().get(0))) {
+            Socket client = channel.socket();
             ByteBuffer request = ByteBuffer.allocate(1000);
             put(request, new MetadataRequestData(), 12, 1);
             write(client, request.flip());
+
+            // A port that serves answers all of these meanwhile.
+            for (int i = 0; i < 200; i++) {
+                try (Socket later = connect()) {
+                    ask(later);
+                }
+            }
+            channel.configureBlocking(false);
+            assertThat(channel.read(ByteBuffer.allocate(1)))
+                    .as("bytes of an answer, or -1 for a closed connection")
+                    .isZero();
+            channel.configureBlocking(true);
 
             early.serve(ApiHandlers.of(List.of(metadata)), StallDetector.STEADY);
 
