@@ -14,6 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
 @OttlaTest(
+        shared = true,
         settings = {"log.cleaner.backoff.ms=100", "log.initial.task.delay.ms=0", "log.retention.check.interval.ms=100"})
 class CompactionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own consumer with the consumer protocol (KIP-848) against a real node. */
-@OttlaTest(settings = "group.initial.rebalance.delay.ms=0")
+@OttlaTest(settings = {"group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=3"})
 class ConsumerGroupsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own producer, consumer and admin client with transactions, against a real node. */
-@OttlaTest
+@OttlaTest(settings = {"offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3"})
 class TransactionsTest {
     private static final String TOPIC = "orders";
     private static final List<TopicPartition> PARTITIONS =

@@ -39,7 +39,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 
-@OttlaTest
+@OttlaTest(settings = "transaction.state.log.num.partitions=3")
 class RegistryStoreTest {
     @Test
     void twoWritersNeverGiveOneIdTwice(OttlaCluster cluster) {

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 
 /** A worker's or a proxy's mistake costs no job. */
-@OttlaTest
+@OttlaTest(shared = true)
 class MistakenWorkersTest {
     private static QueueCalls queueWithAJob(OttlaCluster node, String name) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrapServers()))) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(90)
-@io.ottla.testkit.OttlaTest
+@io.ottla.testkit.OttlaTest(shared = true)
 class KafkaStreamsTest {
     private static final int RECORDS = 2000;
     private final String id = "app" + UUID.randomUUID();

@@ -1,5 +1,6 @@
 package io.ottla.streams.runtime;
 
+import io.ottla.integration.SmallClusters;
 import io.ottla.testkit.OttlaCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -61,7 +62,7 @@ abstract class OnCluster {
 
     @BeforeAll
     static void startCluster() {
-        cluster = OttlaCluster.builder().start();
+        cluster = SmallClusters.builder().start();
         admin = Admin.create(connection());
     }
 
