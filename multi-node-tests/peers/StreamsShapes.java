@@ -55,6 +55,8 @@ public final class StreamsShapes {
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("commit.interval.ms", 100);
+        settings.put("session.timeout.ms", 6_000);
+        settings.put("heartbeat.interval.ms", 1_000);
         settings.put("topology.optimization", "all");
 
         StreamsBuilder builder = new StreamsBuilder();

@@ -19,11 +19,15 @@ import org.apache.kafka.streams.state.QueryableStoreTypes;
 /**
  * A user's application with a RocksDB store of each kind. Arguments: bootstrap.servers, a folder for state, and a number of records.
  * When every store has counted so many, it prints the counts and how many records it has restored, and ends.
+ * With {@code -Dtransactional=true} it runs exactly once on transactional stores. With {@code -Dcrash=true} it does not close them.
  */
 public final class StreamsUser implements StateRestoreListener {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final AtomicLong restored = new AtomicLong();
+
+    /** The changelogs whose first record it has had to read. */
+    private final AtomicLong fromTheBeginning = new AtomicLong();
 
     public static void main(String[] arguments) throws InterruptedException {
         Properties settings = new Properties();
@@ -38,6 +42,10 @@ public final class StreamsUser implements StateRestoreListener {
         } else {
             settings.put("session.timeout.ms", 6_000);
             settings.put("heartbeat.interval.ms", 1_000);
+        }
+        if (Boolean.getBoolean("transactional")) {
+            settings.put("processing.guarantee", "exactly_once_v2");
+            settings.put("enable.transactional.statestores", true);
         }
         StreamsBuilder builder = new StreamsBuilder();
         KGroupedStream<String, String> byDigit =
@@ -58,8 +66,11 @@ public final class StreamsUser implements StateRestoreListener {
             // A query that crosses a merge of two sessions may see both, so the result is read when all is counted.
             counts = counts(streams);
             System.out.printf(
-                    "keys %d, windows %d, sessions %d, restored %d%n",
-                    counts[0], counts[1], counts[2], user.restored.get());
+                    "keys %d, windows %d, sessions %d, restored %d, from the beginning %d%n",
+                    counts[0], counts[1], counts[2], user.restored.get(), user.fromTheBeginning.get());
+            if (Boolean.getBoolean("crash")) {
+                Runtime.getRuntime().halt(0);
+            }
         }
     }
 
@@ -93,7 +104,11 @@ public final class StreamsUser implements StateRestoreListener {
     }
 
     @Override
-    public void onRestoreStart(TopicPartition changelog, String store, long from, long to) {}
+    public void onRestoreStart(TopicPartition changelog, String store, long from, long to) {
+        if (from == 0 && to > 0) {
+            fromTheBeginning.incrementAndGet();
+        }
+    }
 
     @Override
     public void onBatchRestored(TopicPartition changelog, String store, long last, long records) {

@@ -28,7 +28,7 @@ class FullDiskBesideOlderNodeIT {
      * defaults, the balance is slower than that drop: else it would elect the full replica again and again.
      */
     @ParameterizedTest
-    @EnumSource(value = Version.class, names = "TODAY", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE", "THIRD_RELEASE"})
     void nothingIsLostBesideAnOlderNode(Version older) {
         try (SmallDisk disk = SmallDisk.mount(96);
                 ClusterOfProcesses cluster = ClusterOfProcesses.start(

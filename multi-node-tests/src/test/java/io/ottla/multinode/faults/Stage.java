@@ -106,7 +106,7 @@ final class Stage implements AutoCloseable {
             settings = withStore(settings);
         }
         if (plan.has(Act.UPGRADE)) {
-            settings = settings.running(Version.THIRD_RELEASE);
+            settings = settings.running(Version.lastRelease());
             lacks.put(Act.Need.RAISED_LEVEL, "the level is not raised yet");
         }
         if (Loads.ON_UNEQUAL_NODES.stream().anyMatch(plan::has)) {

@@ -21,12 +21,12 @@ public final class Build {
     }
 
     /** The built checkout of a release. Builds it unless {@code make peers} has, and skips the test if that fails. */
-    static synchronized Path release(String commit) {
+    static synchronized Path release(String name) {
         Path releases = TARGET.resolve("release");
-        Path built = releases.resolve(commit).resolve(".built");
+        Path built = releases.resolve(name).resolve(".built");
         if (!Files.exists(built)) {
             ClientProcess.Result result = ClientProcess.command(
-                            peerSources().resolve("release.sh").toString(), releases.toString(), commit)
+                            peerSources().resolve("release.sh").toString(), releases.toString(), name)
                     .within(Duration.ofMinutes(10))
                     .run();
             Requirement.require(Files.exists(built), result.err());

@@ -1,14 +1,45 @@
 package io.ottla.multinode.harness;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The build of Ottla that a node runs. */
 public enum Version {
-    TODAY,
-    FIRST_RELEASE,
-    SECOND_RELEASE,
-    THIRD_RELEASE;
+    TODAY("today", 5),
+    FIRST_RELEASE("7cf9837", 1),
+    SECOND_RELEASE("0.1.0", 2),
+    THIRD_RELEASE("0.2.0", 3),
+    FOURTH_RELEASE("0.3.0", 4);
+
+    private final String label;
+    private final int level;
+
+    Version(String label, int level) {
+        this.label = label;
+        this.level = level;
+    }
+
+    /** The earlier releases, oldest first. */
+    public static List<Version> releases() {
+        return Stream.of(values()).filter(version -> version != TODAY).toList();
+    }
+
+    /** The newest of them. */
+    public static Version lastRelease() {
+        return values()[values().length - 1];
+    }
+
+    /** Its name in {@code peers/release.sh} and in {@code fixtures/}. */
+    public String label() {
+        return label;
+    }
+
+    /** The highest level of {@code ottla.version} that it reads, which its new clusters have. */
+    public int level() {
+        return level;
+    }
 
     /** Its launcher script. */
     public Path launcher() {
@@ -20,18 +51,13 @@ public enum Version {
         return hasClassArchive() ? Map.of("OTTLA_BUILD", "off") : Map.of("OTTLA_BUILD", "off", "OTTLA_ARCHIVE", "off");
     }
 
-    /** The two oldest releases start too seldom to make up for the time that an archive takes. */
+    /** The releases start too seldom to make up for the time that an archive takes. */
     boolean hasClassArchive() {
-        return this == TODAY || this == THIRD_RELEASE;
+        return this == TODAY;
     }
 
-    /** Its built checkout. */
+    /** Its built checkout. That of a release is built from the git history if it is missing. */
     public Path home() {
-        return switch (this) {
-            case TODAY -> Build.launcher().getParent();
-            case FIRST_RELEASE -> Build.release("7cf9837");
-            case SECOND_RELEASE -> Build.release("4704f9f0");
-            case THIRD_RELEASE -> Build.release("0c10b545");
-        };
+        return this == TODAY ? Build.launcher().getParent() : Build.release(label);
     }
 }

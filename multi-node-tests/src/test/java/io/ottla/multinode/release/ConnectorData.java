@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.connect.Plugins;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,16 +16,31 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** A source connector that has copied a file to a topic and stored its position. */
+/**
+ * A source connector that has copied a file to a topic and stored its position.
+ *
+ * @param file relative to the working directory, because the connector stores its name
+ */
 record ConnectorData(Path file) {
     private static final String NAME = "lines";
 
-    static ConnectorData write(OttlaProcess node, Path folder) throws IOException {
-        Plugins.installFileConnectors(Plugins.of(node));
+    static NodeSettings enable(NodeSettings settings) {
+        return settings.with("ottla.connect.offset.flush.interval.ms", "200");
+    }
+
+    /** Puts the plugin and the file where the fixture's connector looks for them. */
+    static ConnectorData install(Fixture fixture) throws IOException {
+        Plugins.installFileConnectors(Files.createDirectories(fixture.folder().resolve("node/plugins")));
+        Path folder = Path.of("target/fixtures", fixture.release().label());
+        Files.createDirectories(folder);
+        return new ConnectorData(Files.write(folder.resolve("lines.txt"), lines("before")));
+    }
+
+    static void write(OttlaProcess node, Fixture fixture) throws IOException {
+        ConnectorData data = install(fixture);
         JavaClients.createTopic(node.bootstrap(), NAME, 1, Map.of());
-        ConnectorData data = new ConnectorData(Files.createFile(folder.resolve("lines.txt")));
         Path settings = Files.write(
-                folder.resolve("lines.properties"),
+                fixture.folder().resolve("lines.properties"),
                 List.of(
                         "name=" + NAME,
                         "connector.class=FileStreamSource",
@@ -32,24 +48,26 @@ record ConnectorData(Path file) {
                         "topic=" + NAME,
                         "file=" + data.file));
         Scripts.overHttp(node, "connect", "create", settings.toString());
-        data.assertCopies(node, "before");
+        data.assertCopied(node);
         String position = "\"position\":" + Files.size(data.file);
         await().untilAsserted(() ->
                 assertThat(Scripts.overHttp(node, "connect", "offsets", NAME)).containsIgnoringWhitespaces(position));
-        return data;
     }
 
     /** Checks that the connector starts by itself and goes on at its position. */
     void assertWhole(OttlaProcess node) throws IOException {
-        assertCopies(node, "after");
+        Files.write(file, lines("after"), StandardOpenOption.APPEND);
+        assertCopied(node);
     }
 
-    private void assertCopies(OttlaProcess node, String phase) throws IOException {
-        List<String> more =
-                IntStream.range(0, 1_000).mapToObj(line -> phase + " " + line).toList();
-        List<String> all = Files.readAllLines(Files.write(file, more, StandardOpenOption.APPEND));
+    private void assertCopied(OttlaProcess node) throws IOException {
+        List<String> all = Files.readAllLines(file);
         await().untilAsserted(() -> assertThat(JavaClients.readAll(node.bootstrap(), NAME))
                 .extracting(ConsumerRecord::value)
                 .isEqualTo(all));
+    }
+
+    private static List<String> lines(String phase) {
+        return IntStream.range(0, 1_000).mapToObj(line -> phase + " " + line).toList();
     }
 }

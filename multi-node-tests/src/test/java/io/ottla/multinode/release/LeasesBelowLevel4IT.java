@@ -12,25 +12,24 @@ import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Path;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** HTTP workers on today's build, before and through the raise of the level. */
 @Tag("system")
 @Tag("part:queues")
 class LeasesBelowLevel4IT {
     @Test
-    void aLeaseOfASessionOutlastsIdleConnectionsAndTheRaise() throws IOException {
+    void aLeaseOfASessionOutlastsIdleConnectionsAndTheRaise(@TempDir Path folder) throws IOException {
+        Fixture atLevel3 = Fixture.unpack(Version.THIRD_RELEASE, Fixture.EMPTY, folder);
         NodeSettings settings = NodeSettings.named("LeasesBelowLevel4IT")
                 .with("share.coordinator.state.topic.num.partitions", "1")
                 .with("connections.max.idle.ms", "3000");
-        try (OttlaProcess node = OttlaProcess.start(settings.running(Version.THIRD_RELEASE))) {
+        try (OttlaProcess node = OttlaProcess.start(atLevel3.node(settings))) {
             SteadyQueue queue = SteadyQueue.create(node, 1);
-            node.terminate();
-            node.switchTo(Version.TODAY);
-            node.restart();
-
             JsonNode interrupted = queue.leaseNewJob(node, "");
             node.terminate();
             node.restart();

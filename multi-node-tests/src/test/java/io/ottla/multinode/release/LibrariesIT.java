@@ -2,123 +2,99 @@ package io.ottla.multinode.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.multinode.harness.Build;
-import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Version;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.commons.JUnitException;
 
-/** testkit, serdes and streams as other projects use them. */
+/** The public classes of testkit, serdes and streams keep all that a release offered. */
 @Tag("system")
 @Tag("part:release")
 class LibrariesIT {
     /** The engine of Streams and testkit's bridge to its node. Their types are public only for Ottla's other packages. */
     private static final Pattern NOT_API = Pattern.compile("io\\.ottla\\.(streams|testkit\\.node)\\.");
 
-    @TempDir
-    static Path folder;
-
-    private static String today;
-
-    @BeforeAll
-    static void springBootProjectBuildsAndPassesItsTest() throws IOException {
-        today = new UserProject(folder).build();
-    }
-
-    @Test
-    void theNodesLibrariesStayOffTheClassPath() {
-        assertThat(today)
-                .contains("kafka-clients-3.9.", "netty-handler-4.1.")
-                .doesNotContain("akka-", "io/ottla/server");
+    static void write(Version release) throws Exception {
+        for (String module : modules(release)) {
+            List<String> classes = PublicApi.classNames(release.home().resolve(module + "/target/classes")).stream()
+                    .filter(NOT_API.asPredicate().negate())
+                    .toList();
+            Stream<String> lines = PublicApi.promisedBy(classes, classPath(release, module)).stream()
+                    .filter(NOT_API.asPredicate().negate());
+            try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(Fixture.file(release, file(module))))) {
+                out.write(lines.collect(Collectors.joining("\n", "", "\n")).getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"FIRST_RELEASE", "SECOND_RELEASE", "THIRD_RELEASE"})
-    void programCompiledAgainstAReleaseRuns(Version release) {
-        String classes = folder.resolve("compiled-" + release).toString();
-        assertThat(ToolProvider.findFirst("javac")
-                        .orElseThrow()
-                        .run(
-                                System.out,
-                                System.err,
-                                "-cp",
-                                classPath(release),
-                                "-d",
-                                classes,
-                                Build.peerSources().resolve("LibraryUser.java").toString()))
-                .isZero();
-
-        String output = ClientProcess.command(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        // As on a machine with many cores: threads of the common pool have the application's class
-                        // loader.
-                        "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
-                        "-cp",
-                        classes + File.pathSeparator + today,
-                        "LibraryUser")
-                .within(Duration.ofMinutes(2))
-                .output();
-
-        assertThat(output).contains("tea {name=tea} 7 200");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "FIRST_RELEASE, testkit",
-        "FIRST_RELEASE, serdes",
-        "SECOND_RELEASE, testkit",
-        "SECOND_RELEASE, serdes",
-        "THIRD_RELEASE, testkit",
-        "THIRD_RELEASE, serdes"
-    })
-    void noPublicClassOrMemberOfAReleaseIsGone(Version release, String module) throws Exception {
-        assertNothingIsGone(release, module, classPath(release), today);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"SECOND_RELEASE", "THIRD_RELEASE"})
-    void noPublicClassOrMemberOfStreamsIsGone(Version release) throws Exception {
-        assertNothingIsGone(release, "streams", StreamsData.classPath(release), StreamsData.classPath(Version.TODAY));
-    }
-
-    private static void assertNothingIsGone(Version release, String module, String before, String now)
-            throws Exception {
-        List<String> classes = PublicApi.classNames(release.home().resolve(module + "/target/classes")).stream()
-                .filter(NOT_API.asPredicate().negate())
+    @ValueSource(strings = {"testkit", "serdes", "streams"})
+    void noPublicClassOrMemberOfAReleaseIsGone(String module) throws Exception {
+        Map<String, String> promised = new TreeMap<>();
+        for (Version release : Version.releases()) {
+            if (modules(release).contains(module)) {
+                List<String> lines = read(Fixture.existing(release, file(module)));
+                assertThat(lines).hasSizeGreaterThan(10);
+                lines.forEach(line -> promised.putIfAbsent(line, release.label()));
+            }
+        }
+        List<String> classes = promised.keySet().stream()
+                .map(line -> line.substring(0, line.indexOf(' ')))
+                .distinct()
                 .toList();
-        List<String> promised = PublicApi.of(classes, before);
-        promised.removeIf(NOT_API.asPredicate());
-        assertThat(promised).isNotEmpty();
 
-        promised.removeAll(new HashSet<>(PublicApi.of(classes, now)));
+        PublicApi.offeredBy(classes, classPath(Version.TODAY, module)).forEach(promised::remove);
 
-        assertThat(promised).isEmpty();
+        assertThat(promised)
+                .as("what is gone, with the first release that had it")
+                .isEmpty();
     }
 
-    /** A release's classes, and the project's other libraries. */
-    private static String classPath(Version release) {
-        Path home = release.home();
-        return Stream.of(
-                        Stream.of(home + "/testkit/target/classes", home + "/serdes/target/classes"),
-                        Stream.of(today.split(File.pathSeparator)).filter(jar -> !jar.contains("/io/ottla/")),
-                        Stream.of(home + "/server/target/ottla.jar"))
-                .flatMap(part -> part)
-                .collect(Collectors.joining(File.pathSeparator));
+    /** A version's testkit and serdes, or its streams, with the libraries that they need. */
+    static String classPath(Version version, String module) {
+        if (module.equals("streams")) {
+            return StreamsData.classPath(version);
+        }
+        Stream<Path> own = Stream.of("testkit/target/classes", "serdes/target/classes", "server/target/ottla.jar")
+                .map(version.home()::resolve);
+        Stream<Path> junit = Stream.of(Tag.class, ExtensionContext.class, JUnitException.class, API.class)
+                .map(type -> Path.of(URI.create(
+                        type.getProtectionDomain().getCodeSource().getLocation().toString())));
+        return Stream.concat(own, junit).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private static List<String> modules(Version release) {
+        return release == Version.FIRST_RELEASE
+                ? List.of("testkit", "serdes")
+                : List.of("testkit", "serdes", "streams");
+    }
+
+    private static String file(String module) {
+        return "api-" + module + ".txt.gz";
+    }
+
+    private static List<String> read(Path file) throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
     }
 }

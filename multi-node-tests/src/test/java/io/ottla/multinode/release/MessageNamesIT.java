@@ -2,10 +2,12 @@ package io.ottla.multinode.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.Version;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarEntry;
@@ -17,13 +19,19 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 @Tag("part:release")
 class MessageNamesIT {
+    private static final String FILE = "messages.txt";
+
+    static void write(Version release) throws IOException, ClassNotFoundException {
+        Folders.write(Fixture.file(release, FILE), String.join("\n", messages(release)) + "\n");
+    }
+
     @Test
     void everyMessageOfEachReleaseKeepsItsName() throws Exception {
         List<String> today = messages(Version.TODAY);
 
-        for (Version release : List.of(Version.FIRST_RELEASE, Version.SECOND_RELEASE, Version.THIRD_RELEASE)) {
-            assertThat(messages(release))
-                    .as("the messages of %s", release)
+        for (Version release : Version.releases()) {
+            assertThat(Files.readAllLines(Fixture.existing(release, FILE)))
+                    .as("the messages of %s", release.label())
                     .hasSizeGreaterThan(20)
                     .isSubsetOf(today);
         }
@@ -42,6 +50,7 @@ class MessageNamesIT {
                     .map(name -> load(loader, name.replaceFirst("\\.class$", "").replace('/', '.')))
                     .filter(type -> type.isRecord() && message.isAssignableFrom(type))
                     .map(Class::getName)
+                    .sorted()
                     .toList();
         }
     }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
@@ -31,8 +32,24 @@ final class PublicApi {
         }
     }
 
-    /** One line for each thing that a compiled caller can link against. */
-    static List<String> of(List<String> classNames, String classPath) throws Exception {
+    /**
+     * One line for each thing that a compiled caller can link against, sorted. What the classes inherit from the JDK and from other
+     * libraries is left out, because it differs between their versions. The lines of the supertypes stand for it.
+     */
+    static List<String> promisedBy(List<String> classNames, String classPath) throws Exception {
+        return of(
+                classNames,
+                classPath,
+                type -> classNames.contains(type.getName()) || type.getName().startsWith("io.ottla."));
+    }
+
+    /** The lines of {@link #promisedBy}, and those of all that is inherited. */
+    static List<String> offeredBy(List<String> classNames, String classPath) throws Exception {
+        return of(classNames, classPath, type -> true);
+    }
+
+    private static List<String> of(List<String> classNames, String classPath, Predicate<Class<?>> counts)
+            throws Exception {
         List<URL> urls = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator)) {
             urls.add(Path.of(entry).toUri().toURL());
@@ -41,10 +58,10 @@ final class PublicApi {
         try (URLClassLoader loader =
                 new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             for (String name : publicOnes(loader, classNames)) {
-                members(loader.loadClass(name)).forEach(member -> lines.add(name + " " + member));
+                members(loader.loadClass(name), counts).forEach(member -> lines.add(name + " " + member));
             }
         }
-        return lines;
+        return lines.stream().sorted().distinct().toList();
     }
 
     /** Reads the class files, because a class that is not public may need a library that is gone. */
@@ -62,11 +79,15 @@ final class PublicApi {
                 .toList();
     }
 
-    private static List<String> members(Class<?> type) {
-        List<String> members = new ArrayList<>(List.of(type.toGenericString()));
+    private static List<String> members(Class<?> type, Predicate<Class<?>> counts) {
+        // Newer JDKs also print whether a class is sealed.
+        List<String> members = new ArrayList<>(List.of(type.toGenericString().replaceFirst("(non-)?sealed ", "")));
         Stream.of(type.getConstructors()).forEach(constructor -> members.add(constructor.toGenericString()));
-        Stream.of(type.getFields()).forEach(field -> members.add(field.toGenericString()));
+        Stream.of(type.getFields())
+                .filter(field -> counts.test(field.getDeclaringClass()))
+                .forEach(field -> members.add(field.toGenericString()));
         Stream.of(type.getMethods())
+                .filter(method -> counts.test(method.getDeclaringClass()))
                 .forEach(method -> members.add((Modifier.isStatic(method.getModifiers()) ? "static " : "")
                         + method.getReturnType() + " " + method.getName() + List.of(method.getParameterTypes())
                         + List.of(method.getExceptionTypes())));
@@ -78,6 +99,9 @@ final class PublicApi {
                         .count());
         for (Class<?> at = type; at != null; at = at.getSuperclass()) {
             members.add("is " + at);
+            if (!counts.test(at)) {
+                break;
+            }
             Stream.of(at.getInterfaces()).forEach(implemented -> members.add("is " + implemented));
         }
         return members;

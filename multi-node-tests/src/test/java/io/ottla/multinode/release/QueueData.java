@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,12 @@ final class QueueData {
 
     private QueueData() {}
 
-    static void write(OttlaProcess node, int replicas) {
+    static NodeSettings enable(NodeSettings settings) {
+        return settings.with("share.coordinator.state.topic.num.partitions", "3");
+    }
+
+    /** Makes the group, the topic of its dead letters, and the jobs. */
+    static void create(OttlaProcess node, int replicas) {
         JavaClients.createTopic(node.bootstrap(), new NewTopic(JOBS, 1, (short) replicas));
         JavaClients.createTopic(
                 node.bootstrap(),
@@ -47,6 +53,10 @@ final class QueueData {
                     .all());
         }
         JavaClients.produce(node.bootstrap(), JOBS, 0, 6);
+    }
+
+    static void write(OttlaProcess node, int replicas) {
+        create(node, replicas);
         Map<Integer, JsonNode> jobs = lease(node, 4);
         decide(node, jobs.get(1), "accept");
         decide(node, jobs.get(2), "reject");
@@ -65,11 +75,10 @@ final class QueueData {
     }
 
     /** So many jobs by their offsets. */
-    private static Map<Integer, JsonNode> lease(OttlaProcess node, int count) {
+    static Map<Integer, JsonNode> lease(OttlaProcess node, int count) {
         Map<Integer, JsonNode> jobs = new TreeMap<>();
-        String records = group(node) + "/topics/" + JOBS + "/records?timeout_ms=1000&max_records=";
         await().atMost(ClusterOfProcesses.WITHIN).until(() -> {
-            ReleaseData.http(node, records + (count - jobs.size()))
+            ask(node, count - jobs.size())
                     .get("data")
                     .forEach(job -> jobs.put(job.get("offset").asInt(), job));
             return jobs.size() == count;
@@ -77,11 +86,17 @@ final class QueueData {
         return jobs;
     }
 
-    private static void decide(OttlaProcess node, JsonNode job, String verdict) {
+    /** The answer to one call for up to so many jobs. */
+    static JsonNode ask(OttlaProcess node, int count) {
+        return ReleaseData.http(
+                node, group(node) + "/topics/" + JOBS + "/records?timeout_ms=1000&max_records=" + count);
+    }
+
+    static void decide(OttlaProcess node, JsonNode job, String verdict) {
         ReleaseData.http(node, group(node) + "/receipts/" + job.get("receipt").asText() + "/" + verdict, "-X", "POST");
     }
 
-    private static void awaitLetters(OttlaProcess node, Integer... offsets) {
+    static void awaitLetters(OttlaProcess node, Integer... offsets) {
         var jobs = JavaClients.readAll(node.bootstrap(), JOBS);
         List<String> expected = List.of(offsets).stream()
                 .map(offset -> jobs.get(offset).value())

@@ -29,7 +29,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Fills a cluster with one of everything that it stores: transactions, a group, a compacted topic, settings and schemas. */
-final class ReleaseData {
+record ReleaseData(long producerId, Map<String, JsonNode> versions) {
     private static final TopicPartition LEDGER = new TopicPartition("ledger", 0);
     private static final Map<String, String> TRANSACTIONAL =
             Map.of("transactional.id", "clerk", "transaction.timeout.ms", "900000");
@@ -37,10 +37,6 @@ final class ReleaseData {
             "AVRO", "{\"type\":\"record\",\"name\":\"Order\",\"fields\":[{\"name\":\"id\",\"type\":\"long\"}]}",
             "JSON", "{\"type\":\"object\",\"properties\":{\"id\":{\"type\":\"integer\"}}}",
             "PROTOBUF", "syntax = \"proto3\"; message Order { int64 id = 1; }");
-
-    private final Map<String, JsonNode> versions = new HashMap<>();
-
-    private ReleaseData() {}
 
     /** Settings with which compaction starts soon, and the internal topics are small. */
     static NodeSettings enable(NodeSettings settings) {
@@ -54,7 +50,7 @@ final class ReleaseData {
     static ReleaseData write(OttlaProcess node, int replicas) {
         writeTransactions(node.bootstrap(), (short) replicas);
         writeCompacted(node.bootstrap(), (short) replicas);
-        ReleaseData data = new ReleaseData();
+        ReleaseData data = new ReleaseData(producerId(node), new HashMap<>());
         for (String type : SCHEMAS.keySet()) {
             register(node, type);
             data.versions.put(type, http(node, "/subjects/" + type + "/versions/1"));
@@ -70,6 +66,7 @@ final class ReleaseData {
             begin(producer, "after");
             producer.commitTransaction();
         }
+        assertThat(producerId(node)).isEqualTo(producerId);
         assertThat(committed(node.bootstrap())).containsExactly("committed", "after");
         assertThat(JavaClients.readAll(node.bootstrap(), "table"))
                 .extracting(ConsumerRecord::value)
@@ -96,6 +93,13 @@ final class ReleaseData {
         });
         assertThat(http(node, "/config/AVRO").get("compatibilityLevel").asText())
                 .isEqualTo("FULL");
+    }
+
+    private static long producerId(OttlaProcess node) {
+        try (Admin admin = JavaClients.admin(node.bootstrap())) {
+            return JavaClients.get(admin.describeTransactions(List.of("clerk")).description("clerk"))
+                    .producerId();
+        }
     }
 
     private static void writeTransactions(String bootstrap, short replicas) {

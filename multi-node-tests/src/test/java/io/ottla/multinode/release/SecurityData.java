@@ -28,7 +28,8 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** A user with a password, ACLs and a quota. She may see the topics that start with "shop", except one. */
 final class SecurityData {
-    private static final String PASSWORD = "only-for-this-test";
+    static final String PASSWORD = "only-for-this-test";
+
     private static final ClientQuotaEntity ALICE = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "alice"));
     private static final List<AclBinding> ACLS = List.of(
             acl("shop", PatternType.PREFIXED, AclPermissionType.ALLOW),
@@ -58,8 +59,12 @@ final class SecurityData {
         }
     }
 
-    /** Checks that all three are stored and applied. It restarts the node with logins, which its HTTP port then asks for too. */
-    static void assertWhole(OttlaProcess node) {
+    /**
+     * Checks that all three are stored and applied. It restarts the node with logins, which its HTTP port then asks for too.
+     *
+     * @return the address of the listener for logins
+     */
+    static String assertWhole(OttlaProcess node) {
         String sasl = FreePorts.addresses(1).get(0);
         node.restartWith(node.settings()
                 .with("listeners", "PLAINTEXT://" + node.bootstrap() + ",SASL_PLAINTEXT://" + sasl)
@@ -77,6 +82,7 @@ final class SecurityData {
             assertThatThrownBy(() -> JavaClients.get(mistaken.listTopics().names()))
                     .isInstanceOf(SaslAuthenticationException.class);
         }
+        return sasl;
     }
 
     private static Admin login(String address, String password) {

@@ -11,6 +11,7 @@ import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.PeerProcess;
 import io.ottla.multinode.harness.Peers;
 import io.ottla.multinode.harness.Version;
+import io.ottla.multinode.release.Fixture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,16 +61,14 @@ class StreamsGroupIT {
     }
 
     @Test
-    void anApplicationStaysClassicAcrossTheRaiseOfTheLevel() {
-        try (OttlaProcess node = OttlaProcess.start(NODE.running(Version.SECOND_RELEASE));
+    void anApplicationStaysClassicAcrossTheRaiseOfTheLevel(@TempDir Path folder) {
+        Fixture atLevel2 = Fixture.unpack(Version.SECOND_RELEASE, Fixture.EMPTY, folder);
+        try (OttlaProcess node = OttlaProcess.start(atLevel2.node(NODE));
                 Admin admin = JavaClients.admin(node.bootstrap())) {
-            assertThat(node.terminate()).isZero();
-            node.switchTo(Version.TODAY);
-            node.restart();
             ExactWordCount count = start(node, true);
 
             assertThat(Ottla.at(node.bootstrap(), "cluster", "level", "--raise").output())
-                    .contains("4");
+                    .startsWith("ottla.version " + Version.TODAY.level());
             await().until(() -> JavaClients.get(admin.describeFeatures().featureMetadata())
                     .finalizedFeatures()
                     .containsKey("streams.version"));

@@ -1,0 +1,86 @@
+package io.ottla.multinode.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.multinode.clock.ClockAgentJar;
+import io.ottla.multinode.harness.ClusterOfProcesses;
+import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.OttlaProcess;
+import io.ottla.multinode.harness.Version;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import org.awaitility.Awaitility;
+
+/** The program of {@code fixtures/renew.sh}. It runs built releases, and keeps what they write and offer. */
+public final class FixtureWriter {
+    private static final String WORK = "ottla.fixtures.work";
+
+    private FixtureWriter() {}
+
+    /** Takes the names of the releases. It starts itself again for each, so that all JVMs have the clock of the fixtures. */
+    public static void main(String[] names) throws Exception {
+        for (String name : names) {
+            Version release = Version.releases().stream()
+                    .filter(one -> one.label().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(name + " is no release in Version"));
+            if (System.getProperty(WORK) == null) {
+                writeInThePast(release);
+            } else {
+                write(release, Path.of(System.getProperty(WORK)));
+            }
+        }
+    }
+
+    private static void writeInThePast(Version release) throws IOException, InterruptedException {
+        Path work = Files.createTempDirectory("ottla-fixtures-");
+        ProcessBuilder child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-D" + WORK + "=" + work,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FixtureWriter.class.getName(),
+                        release.label())
+                .inheritIO();
+        String clock = ClockAgentJar.in(work).option(Duration.between(Instant.now(), Fixture.WRITTEN_AT));
+        child.environment().put("JAVA_TOOL_OPTIONS", clock + " -XX:TieredStopAtLevel=1");
+        assertThat(child.start().waitFor())
+                .as("the exit code of the writer of %s, whose files are in %s", release.label(), work)
+                .isZero();
+        Folders.delete(work);
+    }
+
+    private static void write(Version release, Path work) throws Exception {
+        Awaitility.setDefaultTimeout(ClusterOfProcesses.WITHIN);
+        MessageNamesIT.write(release);
+        LibrariesIT.write(release);
+        UserProjectIT.write(fresh(release, work));
+        writeEmpty(fresh(release, work));
+        switch (release) {
+            case FIRST_RELEASE -> FirstReleaseIT.write(fresh(release, work), fresh(release, work));
+            case SECOND_RELEASE -> SecondReleaseIT.write(fresh(release, work));
+            case THIRD_RELEASE -> ThirdReleaseIT.write(fresh(release, work));
+            case FOURTH_RELEASE -> {
+                FourthReleaseIT.write(fresh(release, work));
+                FourthReleaseIT.writePowerFailure(fresh(release, work));
+            }
+            default -> throw new IllegalStateException(release + " has no test of its data");
+        }
+    }
+
+    private static void writeEmpty(Fixture fixture) {
+        try (OttlaProcess node = fixture.startRelease(fixture.node(NodeSettings.named("empty-release")))) {
+            assertThat(node.terminate()).isZero();
+            fixture.pack(Fixture.EMPTY);
+            node.closeAndForget();
+        }
+    }
+
+    private static Fixture fresh(Version release, Path work) {
+        return new Fixture(release, Folders.fresh(work, "fixture"));
+    }
+}
