@@ -83,6 +83,8 @@
     <test.jit.simulations>-XX:+TieredCompilation</test.jit.simulations>
     <!-- `make test` starts some thirty JVMs, which spend much of their time loading classes. The other layers verify them. -->
     <test.verification/>
+    <!-- When a module fetches the jars that its tests load themselves. -->
+    <test.inputs.phase>process-test-classes</test.inputs.phase>
     <!-- Set by the profile "coverage". -->
     <test.agent/>
     <scala.binary>2.13</scala.binary>
@@ -624,6 +626,8 @@
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
+          <!-- No module has an annotation processor, and the search for one opens every jar. -->
+          <proc>none</proc>
           <compilerArgs>
             <!-- The default generates classes at the first use of each concatenation, which slows a node's start. -->
             <arg>-XDstringConcat=inline</arg>
@@ -678,6 +682,43 @@
   </build>
 
   <profiles>
+    <!-- The launcher's build, `make install` and `make dist`. A skipped step would still download its plugin and the tests' libraries. -->
+    <profile>
+      <id>without-tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.inputs.phase>none</test.inputs.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- `make test` -->
     <profile>
       <id>fast</id>

@@ -73,10 +73,9 @@
         <executions>
           <execution>
             <id>kstreamplify</id>
-            <phase>process-test-classes</phase>
+            <phase>${test.inputs.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/frameworks</outputDirectory>
               <stripVersion>true</stripVersion>
               <artifactItems>

@@ -1,5 +1,6 @@
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -38,14 +39,14 @@ import org.objectweb.asm.Type;
 final class FastStart implements Opcodes {
     private static final List<String> WITH_LAMBDAS = List.of("/akka", "/scala", "/io/ottla");
     private static final List<String> WITHOUT_FRAMES = List.of("/picocli");
+    private static final String METAFACTORY = "java/lang/invoke/LambdaMetafactory";
 
     private FastStart() {}
 
     public static void main(String[] arguments) throws IOException {
         try (FileSystem jar = FileSystems.newFileSystem(Path.of(arguments[0]))) {
-            for (Path file : classesIn(jar, WITH_LAMBDAS)) {
-                replaceLambdas(file);
-            }
+            // Only the rewriting is parallel. The order of the writes is the order of the jar's entries.
+            classesIn(jar, WITH_LAMBDAS).parallelStream().map(FastStart::withoutLambdas).forEachOrdered(Rewritten::save);
             for (Path file : classesIn(jar, WITHOUT_FRAMES)) {
                 write(file, withFrames(Files.readAllBytes(file)), Files.getLastModifiedTime(file));
             }
@@ -95,19 +96,37 @@ final class FastStart implements Opcodes {
         return writer.toByteArray();
     }
 
-    private static void replaceLambdas(Path file) throws IOException {
-        ClassReader reader = new ClassReader(Files.readAllBytes(file));
-        ClassWriter writer = new ClassWriter(reader, 0);
-        Host host = new Host(writer);
-        reader.accept(host, 0);
-        if (host.lambdas.isEmpty()) {
-            return;
+    private static Rewritten withoutLambdas(Path file) {
+        try {
+            byte[] original = Files.readAllBytes(file);
+            Map<Path, byte[]> classes = new LinkedHashMap<>();
+            if (new String(original, StandardCharsets.ISO_8859_1).contains(METAFACTORY)) {
+                ClassReader reader = new ClassReader(original);
+                ClassWriter writer = new ClassWriter(reader, 0);
+                Host host = new Host(writer);
+                reader.accept(host, 0);
+                if (!host.lambdas.isEmpty()) {
+                    classes.put(file, writer.toByteArray());
+                }
+                host.lambdas.forEach((lambda, name) ->
+                        classes.put(file.resolve("/" + name + ".class"), new LambdaClass(name, lambda).toBytes(host)));
+            }
+            return new Rewritten(classes, Files.getLastModifiedTime(file));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
-        FileTime time = Files.getLastModifiedTime(file);
-        write(file, writer.toByteArray(), time);
-        for (Map.Entry<Lambda, String> lambda : host.lambdas.entrySet()) {
-            String name = lambda.getValue();
-            write(file.resolve("/" + name + ".class"), new LambdaClass(name, lambda.getKey()).toBytes(host), time);
+    }
+
+    /** A class and the classes of its lambdas; nothing if it stays as it is. */
+    private record Rewritten(Map<Path, byte[]> classes, FileTime time) {
+        void save() {
+            try {
+                for (Map.Entry<Path, byte[]> one : classes.entrySet()) {
+                    write(one.getKey(), one.getValue(), time);
+                }
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
+            }
         }
     }
 
@@ -125,7 +144,7 @@ final class FastStart implements Opcodes {
 
         /** Empty for a call that stays as it is. */
         static Optional<Lambda> of(String host, String method, String factory, Handle bootstrap, Object[] arguments) {
-            if (!bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory")) {
+            if (!bootstrap.getOwner().equals(METAFACTORY)) {
                 return Optional.empty();
             }
             int flags = arguments.length > 3 ? (Integer) arguments[3] : 0;

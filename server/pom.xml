@@ -246,6 +246,8 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <!-- It is a test of the jar, which a user's build leaves out like the others. -->
+              <skip>${maven.test.skip}</skip>
               <executable>${java.home}/bin/java</executable>
               <classpathScope>runtime</classpathScope>
               <arguments>

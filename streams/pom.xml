@@ -34,10 +34,9 @@
         <executions>
           <execution>
             <id>oracle</id>
-            <phase>process-test-classes</phase>
+            <phase>${test.inputs.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
               <outputDirectory>${project.build.directory}/oracle</outputDirectory>
               <!-- The version of the API that this module implements. -->
               <artifactItems>

@@ -47,7 +47,33 @@ class LauncherBuildTest {
         assertThat(box.run("dev").err()).isEmpty();
 
         assertThat(builds()).hasSize(1);
-        assertThat(builds().get(0)).contains("-Dquick", "-Dmaven.test.skip=true");
+        assertThat(builds().get(0)).contains("-T1C", "-Dquick", "-Dmaven.test.skip=true");
+    }
+
+    @Test
+    void startsAfterABuildWithoutWaitingForTheClassArchive() throws Exception {
+        box.environment.remove("OTTLA_ARCHIVE");
+        box.environment.put("OTTLA_ARCHIVE_DELAY_S", "0");
+        Path hold = box.write("archive-hold", "");
+        box.script("jdk/bin/java", """
+                [[ $* == *warm-archive* ]] || { echo started; exit; }
+                while [[ -e archive-hold ]]; do sleep 0.05; done
+                echo archive >"${1#*=}"
+                touch archived
+                """);
+
+        assertThat(box.run("dev").out()).containsExactly("started");
+
+        Files.delete(hold);
+        await().until(() -> Files.exists(dir.resolve("archived")));
+    }
+
+    @Test
+    void makesTheClassArchiveAfterABuildWhereNothingMayRunInTheBackground() throws Exception {
+        box.environment.remove("OTTLA_ARCHIVE");
+        box.environment.put("NOTIFY_SOCKET", "/run/notify");
+
+        assertThat(box.run("dev").out()).anyMatch(option -> option.startsWith("-XX:SharedArchiveFile="));
     }
 
     @Test
