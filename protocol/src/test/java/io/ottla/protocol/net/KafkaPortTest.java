@@ -114,16 +114,18 @@ class KafkaPortTest {
     void slowClientsWithHugeRequestsHarmNobodyElse() throws IOException {
         List<SocketChannel> slow = new ArrayList<>();
         for (int i = 0; i < 100; i++) {
-            SocketChannel channel = SocketChannel.open(port.addresses().get(0));
-            channel.write(ByteBuffer.allocate(Integer.BYTES).putInt(100 << 20).flip());
-            channel.configureBlocking(false);
-            slow.add(channel);
+            slow.add(beginHugeRequest());
         }
         ByteBuffer some = ByteBuffer.allocate(1 << 20);
 
         for (int round = 0; round < 50; round++) {
-            for (SocketChannel channel : slow) {
-                channel.write(some.clear());
+            for (int i = 0; i < slow.size(); i++) {
+                try {
+                    slow.get(i).write(some.clear());
+                } catch (IOException closedAsTooSlow) {
+                    // On a busy machine the port's time for a request passes. Another client keeps up the pressure.
+                    slow.set(i, beginHugeRequest()).close();
+                }
             }
             try (Socket client = connect()) {
                 ask(client);
@@ -133,6 +135,13 @@ class KafkaPortTest {
         for (SocketChannel channel : slow) {
             channel.close();
         }
+    }
+
+    private SocketChannel beginHugeRequest() throws IOException {
+        SocketChannel channel = SocketChannel.open(port.addresses().get(0));
+        channel.write(ByteBuffer.allocate(Integer.BYTES).putInt(100 << 20).flip());
+        channel.configureBlocking(false);
+        return channel;
     }
 
     @Test
