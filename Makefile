@@ -1,5 +1,5 @@
 # Every target is one line of Maven or a script; CONTRIBUTING.md says when to use which.
-.PHONY: help build install test lint test-system long coverage compile jars peers simulate oracle streams-oracle multi-node faults operator starve soak week twin connect-twin flow-twin fuzz scale bench format run dist outdated
+.PHONY: help build install test lint test-nodes test-system long coverage compile jars simulate oracle streams-oracle multi-node faults operator starve soak week twin connect-twin flow-twin fuzz scale bench fixtures format run dist outdated
 .NOTPARALLEL:
 
 # Follows `compile`. Maven would otherwise take each newly packed jar for a change, and compile its users again.
@@ -7,6 +7,8 @@ VERIFY = mvn -B -Dquick -Dmaven.compiler.useIncrementalCompilation=false verify
 # Chosen tests, which run as long as their caller asks.
 SOME = mvn -B -Dquick verify -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest.timeout=7d -DexcludedGroups=none
 PROCESSES = $(SOME) -pl multi-node-tests -Dtest=NoUnitTests
+# Runs the classes of the target that PART and CLASSES choose.
+PLANNED = mkdir -p target && .ci/select $@ '$(PART)' '$(CLASSES)' >target/plan && .ci/test-system target/plan
 TARGETS = */target platform/*/target
 
 help:            ## list the targets
@@ -18,17 +20,20 @@ build:           ## the runnable jar and its class archive, without tests
 install:         ## testkit, serdes and streams into the local Maven repository, for other projects
 	mvn -B -q -Dquick -Dmaven.test.skip=true install -pl testkit,serdes,streams -am
 
-test: compile    ## modules, clusters in the JVM and the built jar; needs only a JDK and Maven
+test: compile    ## the modules, a tour of the built jar and a failover; needs only a JDK and Maven
 	rm -rf target/test-reports/test && $(VERIFY) -T2 -Pfast
 
 lint:            ## format, compiler warnings, Error Prone and NullAway; compiles everything anew
 	rm -rf $(TARGETS:=/classes) $(TARGETS:=/test-classes) && MAVEN_OPTS="$$MAVEN_OPTS -XX:TieredStopAtLevel=4" mvn -B -q -T2 test-compile
 
-test-system: jars peers ## more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser; PART=tier for one part
-	.ci/test-system $(PART)
+test-nodes: compile ## the tests with nodes inside the JVM; needs only a JDK and Maven; PART=tier or CLASSES=Name for some
+	$(PLANNED)
 
-long: compile peers ## every test in its long form, and those tagged "long"
-	$(VERIFY) -Dottla.long=true
+test-system: jars ## those, and more seeds, large tests, faults, other clients, earlier releases, the distribution and the browser; PART, CLASSES
+	$(PLANNED)
+
+long: jars       ## every test in its long form, and those tagged "long"; PART, CLASSES
+	$(if $(PART)$(CLASSES),$(PLANNED),$(VERIFY) -Dottla.long=true)
 
 coverage:        ## the branches that tests take, in storage or MODULES=a,b; fails if storage has one that none takes
 	rm -f $(TARGETS:=/jacoco.exec) && mvn -B -q -Dquick -Pcoverage test -am -pl $(or $(MODULES),storage) && find . -path "*/target/site/jacoco/index.html"
@@ -38,9 +43,6 @@ compile:
 
 jars: compile
 	$(VERIFY) -q -T2 -DskipTests
-
-peers:
-	multi-node-tests/peers/resolve.sh "$(CURDIR)/multi-node-tests/target/peers" && multi-node-tests/peers/release.sh multi-node-tests/target/release
 
 simulate:        ## the simulations alone, with SEEDS=n seeds each
 	$(SOME) -pl actors,coordinators,tier,connect -Dtest='*Simulation' $(if $(SEEDS),-Dottla.seeds=$(SEEDS))
@@ -57,7 +59,7 @@ multi-node:      ## the process tests of `make long`, IT=Name for some of them, 
 faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true, MIXED=true
 	$(PROCESSES) -Dit.test=FaultRunIT -Dottla.long=$(or $(LONG),true) -Dottla.secured=$(or $(SECURED),false) $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) \
 	  $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(NODES),-Dottla.nodes=$(NODES)) $(if $(ACTS),-Dottla.acts=$(ACTS)) $(if $(LOADS),-Dottla.loads=$(LOADS)) \
-	  $(if $(MIXED),-Dottla.mixed=$(MIXED))
+	  $(if $(MIXED),-Dottla.mixed=$(MIXED)) $(if $(EASED),-Dottla.eased=$(EASED))
 
 operator: faults
 
@@ -87,6 +89,9 @@ scale: build     ## ten thousand partitions and five thousand connections on one
 
 bench: build     ## Ottla beside Apache Kafka, cold, warm and replicated; fails if a ratio is a fifth worse than published
 	benchmarks/run start throughput replicated --check
+
+fixtures:        ## write the fixtures of RELEASE=0.3.0 anew, by building and running that release
+	multi-node-tests/fixtures/renew.sh $(RELEASE)
 
 format:          ## bring all sources into the one format
 	mvn -B -q spotless:apply

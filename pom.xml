@@ -21,6 +21,7 @@
   </developers>
 
   <modules>
+    <module>test-budget</module>
     <module>platform/text</module>
     <module>platform/limits</module>
     <module>platform/keys</module>
@@ -69,11 +70,14 @@
     <!-- Ends a JVM whose test ignores the interrupt of its time-out; 0 is never. -->
     <test.jvm.timeout.s>0</test.jvm.timeout.s>
     <test.junit>
+      junit.jupiter.extensions.autodetection.enabled=true
       junit.jupiter.execution.timeout.default=${test.timeout}
       junit.jupiter.execution.timeout.mode=disabled_on_debug
       junit.jupiter.execution.timeout.threaddump.enabled=true
     </test.junit>
     <ottla.seeds.percent>100</ottla.seeds.percent>
+    <!-- The checkout whose .ci/costs.tsv limits what a class may start. Long forms have no limit. -->
+    <test.budget.root/>
     <!-- `.ci/times` reads the reports of the layers "test", "system" and "faults". -->
     <test.layer>other</test.layer>
     <test.reports>${maven.multiModuleProjectDirectory}/target/test-reports/${test.layer}</test.reports>
@@ -278,6 +282,12 @@
         <groupId>io.ottla</groupId>
         <artifactId>testkit</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.ottla</groupId>
+        <artifactId>test-budget</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
       </dependency>
 
       <!-- Akka refuses to start with mixed versions: every artifact that could be pulled in is pinned. -->
@@ -659,6 +669,8 @@
           </properties>
           <systemPropertyVariables>
             <ottla.seeds.percent>${ottla.seeds.percent}</ottla.seeds.percent>
+            <ottla.budget.root>${test.budget.root}</ottla.budget.root>
+            <ottla.test.reports>${test.reports}</ottla.test.reports>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
@@ -724,16 +736,17 @@
       <id>fast</id>
       <properties>
         <test.layer>test</test.layer>
-        <excludedGroups>long,system,faults</excludedGroups>
+        <excludedGroups>long,nodes,system,faults</excludedGroups>
         <forkCount>${test.forks}</forkCount>
         <test.jit.simulations>-XX:TieredStopAtLevel=1</test.jit.simulations>
         <test.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verification>
         <ottla.seeds.percent>10</ottla.seeds.percent>
+        <test.budget.root>${maven.multiModuleProjectDirectory}</test.budget.root>
         <test.timeout>10m</test.timeout>
         <test.jvm.timeout.s>1800</test.jvm.timeout.s>
       </properties>
     </profile>
-    <!-- `make test-system`; .ci/test-system chooses the classes. -->
+    <!-- `make test-system`; .ci/select chooses the classes. -->
     <profile>
       <id>system</id>
       <properties>
@@ -743,6 +756,7 @@
         <maven.main.skip>true</maven.main.skip>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <ottla.seeds.percent>30</ottla.seeds.percent>
+        <test.budget.root>${maven.multiModuleProjectDirectory}</test.budget.root>
         <test.timeout>15m</test.timeout>
         <test.jvm.timeout.s>5400</test.jvm.timeout.s>
       </properties>

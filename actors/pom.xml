@@ -92,6 +92,10 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

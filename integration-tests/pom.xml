@@ -63,6 +63,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -101,6 +101,10 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -163,6 +167,8 @@
           </environmentVariables>
           <systemPropertyVariables>
             <ottla.home>${ottla.home}</ottla.home>
+            <ottla.budget.root>${test.budget.root}</ottla.budget.root>
+            <ottla.test.reports>${test.reports}</ottla.test.reports>
             <ottla.build.version>${project.version}</ottla.build.version>
             <ottla.streams.jar>${ottla.home}/streams/target/streams-${project.version}.jar</ottla.streams.jar>
           </systemPropertyVariables>

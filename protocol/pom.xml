@@ -110,5 +110,9 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -148,6 +148,10 @@
       <groupId>io.ottla</groupId>
       <artifactId>serdes</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -47,6 +47,10 @@
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>test-budget</artifactId>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

@@ -32,10 +32,12 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
-      - name: Long tests, every week
+        env:
+          CI_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      - name: All system tests and the long tests, every week
         if: github.event_name == 'schedule'
         run: |
           apt-get install -y --no-install-recommends mmdebstrap buildah
           micromamba create -y -q -p /opt/forge -c conda-forge \
             kubernetes-helm kubernetes-server=1.34 etcd docker-compose minio-server rclone
-          PATH=$PATH:/opt/forge/bin make long
+          PATH=$PATH:/opt/forge/bin make test-system long

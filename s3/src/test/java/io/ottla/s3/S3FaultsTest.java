@@ -43,6 +43,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Servers that misbehave. The contract of stores runs against real ones in multi-node-tests. */
+@Tag("system")
+@Tag("part:tier")
 class S3FaultsTest {
     private static final String SECRET = "a-secret-key";
     private static final Content BYTES = Content.of(new byte[] {1, 2, 3});

@@ -23,10 +23,13 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each reader of a segment, with two batches of each of {@link Sizes#BATCHES} at the start of the file and a small one behind them. */
+@Tag("system")
+@Tag("part:broker")
 class BatchSizesProperties extends LogFixture {
     private static final int RECORDS = 5;
 

@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small batches whose records are larger than this JVM's heap of 1 GiB (safety rules X1 and X2). */
+@Tag("system")
+@Tag("part:broker")
 class ExpandingBatchesTest extends LogFixture {
     private static final int LARGER_THAN_THE_HEAP = 1_200_000_000;
 

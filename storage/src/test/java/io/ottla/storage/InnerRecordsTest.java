@@ -26,6 +26,7 @@ import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -34,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.xerial.snappy.Snappy;
 
 /** Batches whose header and checksum are right, and one of whose records is not: each record is looked at, also within compressed batches. */
+@Tag("system")
+@Tag("part:broker")
 class InnerRecordsTest {
     private static final int RECORDS = 100;
     private static final int CRC_AT = 17;

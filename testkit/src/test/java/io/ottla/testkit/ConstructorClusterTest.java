@@ -2,9 +2,12 @@ package io.ottla.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A constructor gets the cluster of the method for which its instance is made. */
+@Tag("nodes")
+@Tag("part:clients")
 @OttlaTest
 class ConstructorClusterTest {
     private final OttlaCluster given;

@@ -16,10 +16,13 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** One cluster for a class, described by its superclass, itself and a nested class. */
+@Tag("nodes")
+@Tag("part:clients")
 @OttlaTest(
         topics = {"orders:3", "audit"},
         partitions = 2,

@@ -14,9 +14,12 @@ import io.ottla.actors.node.vitals.Vitals;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
+@Tag("part:security")
 class TlsTerminationTest {
     private static final Config CONFIG = ConfigFactory.parseString("""
             akka.loglevel = OFF

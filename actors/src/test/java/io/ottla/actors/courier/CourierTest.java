@@ -25,10 +25,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two actor systems whose Akka cluster neither gossips nor sends heartbeats by itself. */
+@Tag("nodes")
+@Tag("part:cluster")
 class CourierTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

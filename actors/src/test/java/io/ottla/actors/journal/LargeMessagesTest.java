@@ -25,10 +25,13 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Messages in several pieces between two nodes. */
+@Tag("nodes")
+@Tag("part:cluster")
 class LargeMessagesTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

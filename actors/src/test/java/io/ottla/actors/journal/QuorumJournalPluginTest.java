@@ -37,12 +37,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller over the real journal: what it answered is there after a restart. */
+@Tag("nodes")
+@Tag("part:cluster")
 class QuorumJournalPluginTest {
     private static final ControllerDefaults DEFAULTS = new ControllerDefaults(1, 1, 100);
 

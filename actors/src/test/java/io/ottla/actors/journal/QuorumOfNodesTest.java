@@ -28,10 +28,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal of several nodes over the real transport and real disks. */
+@Tag("nodes")
+@Tag("part:cluster")
 class QuorumOfNodesTest {
     private static final String ACTOR = "controller";
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -21,10 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** It relies on Akka's internals, so a new version of Akka must pass this. */
+@Tag("nodes")
+@Tag("part:cluster")
 class ArteryConnectionsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -22,10 +22,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that cannot write down who the others are does all else as before, and writes them down when it can. */
+@Tag("nodes")
+@Tag("part:cluster")
 class MemberOnFullDiskTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
@@ -44,6 +45,8 @@ import scala.Option;
  * A full member, and a node that it knows of but that is no member of its cluster: it may be in a second membership of the same
  * cluster, of which neither side would ever hear by itself. The stranger is scripted.
  */
+@Tag("nodes")
+@Tag("part:cluster")
 class StrangersTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int STRANGERS_NUMBER = 7;

@@ -51,6 +51,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Safety rules M11 and M12 on node 1, which has two log directories. It leads partition 0 with the followers 2 and 3, and partition 1
  * alone.
  */
+@Tag("nodes")
+@Tag("part:cluster")
 class SelfCheckTest {
     private static final long STALL_MS = 7_500;
     private static final Uuid TOPIC = Uuid.randomUuid();

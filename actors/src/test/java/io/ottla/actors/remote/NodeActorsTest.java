@@ -16,9 +16,12 @@ import io.ottla.actors.node.NodeConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
+@Tag("part:cluster")
 class NodeActorsTest {
     /** Akka's default is a minute: what goes wrong then shows in a fraction of a second here. */
     private static final Config HASTE = ConfigFactory.parseString("""

@@ -12,8 +12,11 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nodes")
+@Tag("part:broker")
 class ConcurrentSettingsTest {
     private static final String LIST = "leader.replication.throttled.replicas";
     private static final ConfigResource TOPIC = new ConfigResource(ConfigResource.Type.TOPIC, "orders");

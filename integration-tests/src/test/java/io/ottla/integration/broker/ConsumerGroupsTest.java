@@ -24,9 +24,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own consumer with the consumer protocol (KIP-848) against a real node. */
+@Tag("nodes")
+@Tag("part:broker")
 @OttlaTest(settings = {"group.initial.rebalance.delay.ms=0", "offsets.topic.num.partitions=3"})
 class ConsumerGroupsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(40);

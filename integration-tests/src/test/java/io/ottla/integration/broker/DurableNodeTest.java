@@ -17,10 +17,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One setting makes records, offsets, transactions and queues durable, and the write-ahead log brings them back (safety rule R14). */
+@Tag("nodes")
+@Tag("part:broker")
 class DurableNodeTest {
     private static final TopicPartition ORDERS = new TopicPartition(TOPIC, 0);
     private static final List<String> COORDINATORS =

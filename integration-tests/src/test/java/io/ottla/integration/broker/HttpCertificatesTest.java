@@ -19,10 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** HTTP ports that require client certificates. */
+@Tag("nodes")
+@Tag("part:security")
 class HttpCertificatesTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static CertificateAuthority authority;

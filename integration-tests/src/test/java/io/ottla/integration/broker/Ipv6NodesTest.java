@@ -17,10 +17,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that reach each other by addresses of IPv6. */
+@Tag("nodes")
+@Tag("part:cluster")
 class Ipv6NodesTest {
     private static final String LOOPBACK = "::1";
 

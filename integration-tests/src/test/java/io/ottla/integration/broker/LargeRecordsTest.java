@@ -15,9 +15,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records that do not all fit into one answer to a follower, on a cluster that has nothing else to do. */
+@Tag("nodes")
+@Tag("part:broker")
 class LargeRecordsTest {
     private static final int PARTITIONS = 60;
 

@@ -12,9 +12,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two brokers with a listener for themselves and one for outside clients, as in a compose file. */
+@Tag("nodes")
+@Tag("part:broker")
 class ListenersTest {
     @Test
     void everyAnswerNamesTheAddressesOfTheCallersListener() throws Exception {

@@ -30,10 +30,13 @@ import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas move between log directories, with real clients. */
+@Tag("nodes")
+@Tag("part:broker")
 class LogDirsTest {
     private static final String RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
 

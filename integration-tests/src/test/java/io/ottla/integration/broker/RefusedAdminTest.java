@@ -32,12 +32,15 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Kafka's admin client throws without a right. Bob has none; Carol may create topics, and use all topics and transactional ids. */
+@Tag("nodes")
+@Tag("part:security")
 class RefusedAdminTest {
     private static OttlaCluster cluster;
     private static Admin root;

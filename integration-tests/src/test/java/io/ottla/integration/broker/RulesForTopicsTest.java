@@ -30,9 +30,12 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rules that are set while a node runs, as the admin client, REST and the node's own services meet them. */
+@Tag("nodes")
+@Tag("part:security")
 class RulesForTopicsTest {
     private static final String RULES = "ottla.topic.rules.";
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");

@@ -44,11 +44,14 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** ACLs, users and quotas through Kafka's admin client. Clients of the plaintext listener are super users here. */
+@Tag("nodes")
+@Tag("part:security")
 class SecurityAdminTest {
     private static OttlaCluster cluster;
     private static Admin admin;

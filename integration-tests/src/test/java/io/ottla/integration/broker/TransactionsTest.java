@@ -48,9 +48,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's own producer, consumer and admin client with transactions, against a real node. */
+@Tag("nodes")
+@Tag("part:broker")
 @OttlaTest(settings = {"offsets.topic.num.partitions=3", "transaction.state.log.num.partitions=3"})
 class TransactionsTest {
     private static final String TOPIC = "orders";

@@ -16,12 +16,15 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The console's endpoints on one node with ACLs: its page, lists, rights and refusals, and the cases of records and groups. */
+@Tag("nodes")
+@Tag("part:http")
 class ConsoleApiTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {

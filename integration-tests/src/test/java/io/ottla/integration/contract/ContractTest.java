@@ -5,9 +5,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** What the originals answer, as scripts over real HTTP: see {@link Script}. */
+@Tag("nodes")
+@Tag("part:http")
 class ContractTest {
     private static OttlaCluster cluster;
 

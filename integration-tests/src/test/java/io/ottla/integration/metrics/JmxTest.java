@@ -15,9 +15,12 @@ import javax.management.ObjectName;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The beans of two nodes that share a JVM. */
+@Tag("nodes")
+@Tag("part:cluster")
 class JmxTest {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String MESSAGES = "kafka.server:type=BrokerTopicMetrics,name=MessagesInPerSec,topic=beans,*";

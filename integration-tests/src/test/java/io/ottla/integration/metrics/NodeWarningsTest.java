@@ -23,10 +23,13 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Work of one node fails on real files, is shown, and is shown no more once the cause is gone. */
+@Tag("nodes")
+@Tag("part:cluster")
 class NodeWarningsTest {
     private static final String FIRST_SEGMENT = "00000000000000000000.log";
     private static final String UNCLEANABLE = "kafka_log_logcleanermanager_uncleanable_partitions_count";

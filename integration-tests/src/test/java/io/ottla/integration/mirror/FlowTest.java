@@ -28,9 +28,12 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flows between two clusters. Each test uses its topic's name as the source's alias. */
+@Tag("nodes")
+@Tag("part:mirror")
 class FlowTest {
     private static final OttlaCluster SOURCE = OttlaCluster.start();
     private static final OttlaCluster TARGET = OttlaCluster.start();

@@ -25,9 +25,12 @@ import org.jose4j.keys.EllipticCurves;
 import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A link whose source wants an OAUTHBEARER token from an issuer. */
+@Tag("nodes")
+@Tag("part:mirror")
 class LinkLoginTest {
     private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
     private static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";

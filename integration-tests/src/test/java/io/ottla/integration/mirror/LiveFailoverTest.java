@@ -18,9 +18,12 @@ import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Java clients that keep running while their address moves from the source to the mirror. */
+@Tag("nodes")
+@Tag("part:mirror")
 class LiveFailoverTest {
     /** The name of the topic, the group and the link. */
     private static final String NAME = "live";

@@ -11,11 +11,12 @@ import java.util.Optional;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A queue whose leader moves to a node that is not its share coordinator. */
-@EnabledIfSystemProperty(named = "ottla.long", matches = "true")
+@Tag("long")
+@Tag("part:queues")
 class MovedQueueTest extends QueueNode {
     @BeforeAll
     static void startNodes() {

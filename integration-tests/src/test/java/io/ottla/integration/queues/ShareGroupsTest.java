@@ -38,11 +38,14 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's share consumer and admin client against a real node. */
+@Tag("nodes")
+@Tag("part:queues")
 class ShareGroupsTest extends QueueNode {
     private static final String EARLIEST = "share.auto.offset.reset=earliest";
 

@@ -14,10 +14,13 @@ import java.util.Map;
 import org.apache.kafka.common.errors.SerializationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Serializers and the REST proxy against schemas with rules, metadata, contexts and invalid defaults. */
+@Tag("nodes")
+@Tag("part:http")
 @Timeout(120)
 class DataContractsTest {
     private static OttlaCluster cluster;

@@ -18,9 +18,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Somebody tries the registry, deletes its topic, and copies that of another registry. */
+@Tag("nodes")
+@Tag("part:http")
 @OttlaTest
 class RecreatedLogTest {
     private static final String KEY = "{'keytype':'SCHEMA','subject':'real%d','version':1,'magic':1}";

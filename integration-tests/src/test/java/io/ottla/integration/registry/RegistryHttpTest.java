@@ -16,12 +16,15 @@ import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry's contract, over real HTTP. Each test has subjects of its own. */
+@Tag("nodes")
+@Tag("part:http")
 class RegistryHttpTest {
     private static final AtomicInteger TESTS = new AtomicInteger();
 

@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nodes")
+@Tag("part:http")
 class BadHttpTest {
     private static final String BINARY = "application/vnd.kafka.binary.v2+json";
 

@@ -27,11 +27,14 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes whose HTTP ports speak TLS and ask callers who they are. */
+@Tag("nodes")
+@Tag("part:security")
 @Timeout(300)
 class GuardedHttpTest {
     private static final String ALICE =

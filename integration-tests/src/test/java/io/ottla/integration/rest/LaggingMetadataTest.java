@@ -14,10 +14,13 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The proxy asks a broker that does not know a new topic yet. */
+@Tag("nodes")
+@Tag("part:http")
 @Timeout(300)
 class LaggingMetadataTest {
     private static LaggingBroker lagging;

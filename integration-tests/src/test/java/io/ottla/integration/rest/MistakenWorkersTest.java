@@ -12,9 +12,12 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A worker's or a proxy's mistake costs no job. */
+@Tag("nodes")
+@Tag("part:queues")
 @OttlaTest(shared = true)
 class MistakenWorkersTest {
     private static QueueCalls queueWithAJob(OttlaCluster node, String name) throws Exception {

@@ -14,9 +14,12 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What HTTP clients hold outlasts a replacement of the cluster's secret. */
+@Tag("nodes")
+@Tag("part:security")
 class NewSecretTest {
     private static final ConfigResource SECRET = new ConfigResource(ConfigResource.Type.TOPIC, "/nodes");
     private static final String HOUR = "lease_ms=3600000";

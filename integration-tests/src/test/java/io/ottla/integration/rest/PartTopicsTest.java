@@ -12,9 +12,12 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The topics of the parts, as a cluster grows from one node to three. */
+@Tag("nodes")
+@Tag("part:http")
 class PartTopicsTest {
     @Test
     void theyGainReplicasUpToTheirSettingAndOtherTopicsDoNot() throws Exception {

@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.health.Health;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nodes")
+@Tag("part:http")
 class ProxyHealthTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

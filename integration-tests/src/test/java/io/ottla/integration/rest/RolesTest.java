@@ -3,8 +3,11 @@ package io.ottla.integration.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.testkit.OttlaCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nodes")
+@Tag("part:http")
 class RolesTest {
     @Test
     void aNodeServesOnlyItsRolesAndConnectsAtFirstUse() {

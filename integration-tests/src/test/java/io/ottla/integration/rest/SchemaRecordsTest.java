@@ -16,12 +16,15 @@ import java.util.Locale;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records by schemas of the registry, through both versions of the REST proxy. */
+@Tag("nodes")
+@Tag("part:http")
 @Timeout(300)
 class SchemaRecordsTest {
     private static final String AVRO =

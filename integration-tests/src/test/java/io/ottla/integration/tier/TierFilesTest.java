@@ -12,10 +12,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The files of the cache and of a directory store, on a machine that others use too. */
+@Tag("nodes")
+@Tag("part:tier")
 class TierFilesTest {
     @Test
     void nodesWithOneCacheFolderServeTheirOwnRecordsAndShowOtherUsersNone(@TempDir Path folder) throws Exception {

@@ -20,9 +20,12 @@ import org.apache.kafka.streams.processor.assignment.KafkaStreamsAssignment;
 import org.apache.kafka.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
 import org.apache.kafka.streams.processor.assignment.KafkaStreamsState;
 import org.apache.kafka.streams.processor.assignment.TaskAssignor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application assigns its tasks itself. */
+@Tag("nodes")
+@Tag("part:streams")
 class AssignorTest extends OnCluster {
     private static final String REPORTS = "test.reports";
     private static final String RUNNING = "{role=work} 1 {0_0=-2, 0_1=-2}";

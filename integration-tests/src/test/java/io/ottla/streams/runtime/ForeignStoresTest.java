@@ -16,11 +16,14 @@ import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.StoreBuilder;
 import org.apache.kafka.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores that an application wraps. */
+@Tag("nodes")
+@Tag("part:streams")
 class ForeignStoresTest extends OnCluster {
     /** The changelog is read while the instance runs, so a crash at that moment would lose nothing. */
     @ParameterizedTest

@@ -8,11 +8,14 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.kstream.Materialized;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.kafka.config.KafkaStreamsConfiguration;
 import org.springframework.kafka.config.StreamsBuilderFactoryBean;
 
+@Tag("nodes")
+@Tag("part:streams")
 class FrameworksTest extends OnCluster {
 
     @Test

@@ -28,10 +28,13 @@ import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.query.KeyQuery;
 import org.apache.kafka.streams.query.StateQueryRequest;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
+@Tag("part:streams")
 @Timeout(90)
 @io.ottla.testkit.OttlaTest(shared = true)
 class KafkaStreamsTest {

@@ -7,9 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kstreamplify adds a shutdown hook and may end the JVM, so its application runs in a process of its own. */
+@Tag("nodes")
+@Tag("part:streams")
 class KstreamplifyTest extends OnCluster {
 
     @Test

@@ -28,9 +28,12 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The first lookup of an input reaches a broker that does not have the latest change yet. */
+@Tag("nodes")
+@Tag("part:streams")
 class LaggingMetadataTest extends OnCluster {
     private final Queue<ListTopicsResult> staleLists = new ConcurrentLinkedQueue<>();
     private final Queue<DescribeTopicsResult> staleDescriptions = new ConcurrentLinkedQueue<>();

@@ -21,9 +21,12 @@ import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.state.QueryableStoreTypes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples of docs/streams.md. */
+@Tag("nodes")
+@Tag("part:streams")
 class ManualTest extends OnCluster {
     private static KafkaStreams examples(String bootstrap, String stateDir) {
         StreamsBuilder builder = new StreamsBuilder();

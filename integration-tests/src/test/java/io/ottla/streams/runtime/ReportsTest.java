@@ -22,9 +22,12 @@ import org.apache.kafka.streams.Topology;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.Record;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an instance tells about its threads and tasks. */
+@Tag("nodes")
+@Tag("part:streams")
 class ReportsTest extends OnCluster {
     private static Map<String, Object> metrics(KafkaStreams streams) {
         Map<String, Object> values = new HashMap<>();

@@ -16,12 +16,15 @@ import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.scala.kstream.KGroupedStream;
 import org.apache.kafka.streams.scala.kstream.KTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.Function1;
 import scala.collection.Iterable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** Kafka's Scala DSL, called from Java. Its counts of streams cast the table to an internal class. */
+@Tag("nodes")
+@Tag("part:streams")
 @SuppressWarnings("deprecation") // Kafka 4.3 deprecates its Scala DSL, which applications still use.
 class ScalaDslTest extends OnCluster {
     private static final Serde<String> TEXT = Serdes.String();

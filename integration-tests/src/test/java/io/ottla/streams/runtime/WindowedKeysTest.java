@@ -32,12 +32,15 @@ import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.kstream.WindowedSerdes;
 import org.apache.kafka.streams.kstream.internals.TimeWindow;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * An application with windowed keys in a repartition topic finds its totals, whichever engine placed them. The topics and
  * commits are written here as the engines leave them: by the inner key without a leader epoch (4704f9f0), or by the whole key.
  */
+@Tag("nodes")
+@Tag("part:streams")
 class WindowedKeysTest extends OnCluster {
     private static final int PARTITIONS = 4;
     private static final Serde<Windowed<String>> KEYS = WindowedSerdes.timeWindowedSerdeFrom(String.class, 10);

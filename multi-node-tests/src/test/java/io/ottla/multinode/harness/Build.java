@@ -20,7 +20,7 @@ public final class Build {
         return HOME.resolve("ottla");
     }
 
-    /** The built checkout of a release. Builds it unless {@code make peers} has, and skips the test if that fails. */
+    /** The built checkout of a release. Builds it unless {@code .ci/test-system} has, and skips the test if that fails. */
     static synchronized Path release(String name) {
         Path releases = TARGET.resolve("release");
         Path built = releases.resolve(name).resolve(".built");

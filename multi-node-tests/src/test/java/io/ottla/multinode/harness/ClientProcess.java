@@ -1,5 +1,6 @@
 package io.ottla.multinode.harness;
 
+import io.ottla.budget.starts.Starts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -121,6 +122,7 @@ public final class ClientProcess {
         if (!words.get(0).contains("/")) {
             Requirement.program(words.get(0));
         }
+        Starts.OF_THIS_JVM.command(words);
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
@@ -133,6 +135,7 @@ public final class ClientProcess {
     }
 
     private Process start(Path dir) throws IOException {
+        Starts.OF_THIS_JVM.command(words);
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(dir.resolve("in").toFile())
                 .redirectOutput(dir.resolve("out").toFile())

@@ -1,5 +1,6 @@
 package io.ottla.multinode.harness;
 
+import io.ottla.budget.starts.Starts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ public final class OttlaProcess implements AutoCloseable {
         this.dir = Folders.fresh(Build.nodes(), settings.name());
         this.addresses = settings.place().addresses().reserved();
         this.process = launch(List.of());
+        Starts.OF_THIS_JVM.node(dir.toString(), this::isAlive);
     }
 
     /** Starts a node and waits for its ready line. */

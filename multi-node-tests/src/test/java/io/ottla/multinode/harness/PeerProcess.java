@@ -1,5 +1,6 @@
 package io.ottla.multinode.harness;
 
+import io.ottla.budget.starts.Starts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ public final class PeerProcess {
         this.command = List.copyOf(command);
         this.dir = dir;
         this.process = launch();
+        Starts.OF_THIS_JVM.command(command);
     }
 
     /** Whether it runs. */

@@ -64,7 +64,7 @@ class UsersTextTest {
         for (String module : modules) {
             Path folder = ROOT.resolve(module).resolve("src/main/java");
             if (Files.isDirectory(folder)
-                    && !Set.of("platform/text", "benchmarks").contains(module)) {
+                    && !Set.of("platform/text", "benchmarks", "test-budget").contains(module)) {
                 addDecoding(folder, decoding);
             }
         }

@@ -1,2 +1,2 @@
-/** Checks that the targets of the Makefile run every test of the repository. */
+/** Checks of the whole repository's sources. */
 package io.ottla.multinode.layers;

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -25,8 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * rounds of about a minute, each with a topic of its own whose history is checked in the end, so that a run of any length fits into memory. One
  * node is halted but never killed: its memory and its open files must stay what they were.
  */
-@EnabledIfSystemProperty(named = "ottla.soak.minutes", matches = "\\d+", disabledReason = "make soak MINUTES=n runs it")
-@Tag("faults")
+@Tag("long")
 @Tag("part:broker")
 class SoakIT {
     private static final long MINUTES = Long.getLong("ottla.soak.minutes", 1);

@@ -22,9 +22,12 @@ import java.util.List;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bounds on one request head, and on all unfinished heads of a port. */
+@Tag("system")
+@Tag("part:http")
 public class LargeHeadsTest {
     private static final String START = "GET /hello HTTP/1.1\r\nHost: localhost\r\n";
     private static final String CHUNKED = "POST / HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n";

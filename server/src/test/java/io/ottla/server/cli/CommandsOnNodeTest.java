@@ -11,10 +11,13 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs commands against one node in this JVM. */
+@Tag("nodes")
+@Tag("part:cli")
 class CommandsOnNodeTest {
     @TempDir
     static Path folder;

@@ -20,10 +20,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that delete data or judge it, on a node that loses patience after a second. */
+@Tag("nodes")
+@Tag("part:cli")
 class DataCommandsTest {
     private static final long WRITTEN_AT = 1_700_000_000_000L;
 

@@ -16,10 +16,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code --drain-dir} succeeds only when the directory is empty, because the operator then throws its disk away. */
+@Tag("nodes")
+@Tag("part:cli")
 class DrainOnNodeTest {
     @TempDir
     Path folder;

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A missing right is not taken for a missing thing, and leaves no change half done. */
+@Tag("nodes")
+@Tag("part:security")
 class FewRightsTest {
     @TempDir
     static Path folder;

@@ -9,10 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code log salvage} on the only replica of a partition. */
+@Tag("nodes")
+@Tag("part:cli")
 class LogSalvageOnNodeTest {
     @TempDir
     Path folder;

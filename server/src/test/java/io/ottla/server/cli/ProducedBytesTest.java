@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command and the console write a record with the schema and the bytes that the user has chosen. */
+@Tag("nodes")
+@Tag("part:cli")
 class ProducedBytesTest {
     @TempDir
     static Path folder;

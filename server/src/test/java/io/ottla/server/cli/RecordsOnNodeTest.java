@@ -42,12 +42,15 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code tail} and {@code produce} with the registry, and users' files as bodies, against one node in this JVM. */
+@Tag("nodes")
+@Tag("part:cli")
 class RecordsOnNodeTest {
     private static final String PAYMENT = """
             {"type": "record", "name": "Payment", "doc": "Köln", "fields": [

@@ -21,10 +21,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of a repair find the right records, write what was meant, and change only what was named. */
+@Tag("nodes")
+@Tag("part:cli")
 class RepairCommandsTest {
     private static final String LETTER = "{\"value\":\"%s\",\"headers\":{\"kafka_dlt-original-topic\":\"%s\"}}\n";
 

@@ -19,12 +19,15 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands choose one cluster, ask before they destroy, and say what they leave out. */
+@Tag("nodes")
+@Tag("part:cli")
 class SafeCommandsTest {
     @TempDir
     static Path folder;

@@ -16,10 +16,13 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search says which records it could not judge. */
+@Tag("nodes")
+@Tag("part:cli")
 class SearchDoubtsTest {
     private static final String DOUBTFUL_SEARCH = " --where at>2026-01-01~or~prcie=1";
     private static final List<String> DOUBTS = List.of(

@@ -6,9 +6,12 @@ import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.NodeSettings;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
+@Tag("part:broker")
 class OpenDisksTest {
     @TempDir
     Path data;

@@ -21,12 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an operator sees of the balancer in single situations. The invariants of the simulation hold in each. */
+@Tag("system")
+@Tag("part:cluster")
 class BalancerTest {
     private final BalancedCluster cluster = new BalancedCluster();
 

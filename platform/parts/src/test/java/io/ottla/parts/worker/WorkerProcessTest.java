@@ -15,11 +15,14 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real child JVMs. */
+@Tag("system")
+@Tag("part:connect")
 @Timeout(120)
 class WorkerProcessTest {
     private static final Duration SOON = Duration.ofSeconds(60);

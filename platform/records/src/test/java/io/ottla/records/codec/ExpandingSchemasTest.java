@@ -13,12 +13,15 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Small schemas that ask for endless samples and checks (safety rule X1). */
+@Tag("system")
+@Tag("part:http")
 class ExpandingSchemasTest {
     private static final int WIDTH = 200;
     private static final String TOO_MANY_STEPS = "the check takes more than";

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
+@Tag("part:http")
 class AvroParseCostTest {
     @ParameterizedTest
     @ValueSource(strings = {"'R%d'", "'shop.R%d'", "['null',{'type':'array','items':'R%d'}]", "{'type':'R%d'}"})

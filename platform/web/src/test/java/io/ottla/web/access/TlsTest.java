@@ -31,9 +31,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
+@Tag("part:security")
 class TlsTest {
     private static final RouteSource HELLO = () -> path("hello", () -> complete("hello"));
     private static final String PASSWORD = "changeit";

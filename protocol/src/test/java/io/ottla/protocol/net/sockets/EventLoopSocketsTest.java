@@ -43,10 +43,13 @@ import javax.net.ssl.SSLException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("system")
+@Tag("part:cluster")
 class EventLoopSocketsTest {
     private static final int MIB = 1 << 20;
     private static final int MEMORY_BYTES = 8 * MIB;

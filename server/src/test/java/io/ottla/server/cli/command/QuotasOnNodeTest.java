@@ -34,10 +34,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets quotas with the command line, and checks what Kafka's clients see. */
+@Tag("nodes")
+@Tag("part:cli")
 class QuotasOnNodeTest {
     private static final Duration WITHIN = Duration.ofSeconds(60);
 

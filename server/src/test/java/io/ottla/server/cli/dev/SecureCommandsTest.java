@@ -17,11 +17,14 @@ import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs commands against the node of {@code dev --secure}, in this JVM. */
+@Tag("nodes")
+@Tag("part:security")
 class SecureCommandsTest {
     @TempDir
     static Path folder;

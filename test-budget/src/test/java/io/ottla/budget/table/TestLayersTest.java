@@ -1,15 +1,11 @@
-package io.ottla.multinode.layers;
+package io.ottla.budget.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +13,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every test of the repository belongs to a target of the Makefile. */
 class TestLayersTest {
-    private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final Map<String, String> SOURCES = new TreeMap<>();
 
     private static String guide;
@@ -25,22 +20,9 @@ class TestLayersTest {
 
     @BeforeAll
     static void readTheRepository() throws IOException {
-        guide = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
-        makefile = Files.readString(ROOT.resolve("Makefile"));
-        List<Path> folders = Pattern.compile("<module>(.*)</module>")
-                .matcher(Files.readString(ROOT.resolve("pom.xml")))
-                .results()
-                .map(module -> ROOT.resolve(module.group(1)).resolve("src/test/java"))
-                .filter(Files::isDirectory)
-                .toList();
-        for (Path folder : folders) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                    SOURCES.put(ROOT.relativize(file).toString(), Files.readString(file));
-                }
-            }
-        }
+        guide = Files.readString(Checkout.ROOT.resolve("CONTRIBUTING.md"));
+        makefile = Files.readString(Checkout.ROOT.resolve("Makefile"));
+        TestSources.of(Checkout.ROOT).classes().forEach(one -> SOURCES.put(one.path(), one.source()));
     }
 
     @Test

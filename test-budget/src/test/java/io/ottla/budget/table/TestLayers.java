@@ -1,4 +1,4 @@
-package io.ottla.multinode.layers;
+package io.ottla.budget.table;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +16,9 @@ import java.util.stream.Collectors;
  * @param sources the text of each test source, by its path from the root
  */
 record TestLayers(String guide, String makefile, Map<String, String> sources) {
-    private static final Set<String> LAYERS = Set.of("smoke", "seeded", "system", "faults", "long");
-    private static final String PART = "part:";
+    private static final Set<String> LAYERS = Set.of("smoke", "nodes", "seeded", "system", "faults", "long");
     private static final String TEST = "@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\\b";
     private static final Pattern HAS_TESTS = Pattern.compile("(?m)^ *" + TEST);
-    private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"([^\"]+)\"\\)");
     private static final Pattern SWITCH = Pattern.compile("(?m)^ *@EnabledIfSystemProperty\\(\\s*named = \"([^\"]+)\"");
 
     /** One line for each test that would not run. */
@@ -61,18 +59,15 @@ record TestLayers(String guide, String makefile, Map<String, String> sources) {
     }
 
     private List<String> problemsOfTags(String path, boolean process) {
-        List<String> tags = CLASS_TAG
-                .matcher(sources.get(path))
-                .results()
-                .map(found -> found.group(1))
-                .toList();
-        List<String> parts = tags.stream().filter(tag -> tag.startsWith(PART)).toList();
-        List<String> layers = tags.stream().filter(tag -> !tag.startsWith(PART)).toList();
+        TestClass tagged = new TestClass(path, sources.get(path));
+        List<String> parts = tagged.parts();
+        List<String> layers = tagged.layerTags();
         List<String> problems = new ArrayList<>();
         if (layers.size() > 1 || !LAYERS.containsAll(layers) || (process && layers.isEmpty())) {
             problems.add("needs one layer as its tag, of " + LAYERS);
         }
-        if (!tags.isEmpty() && (parts.size() != 1 || !guide.contains("| `" + parts.get(0) + "` |"))) {
+        boolean hasKnownPart = parts.size() == 1 && guide.contains("| `part:" + parts.get(0) + "` |");
+        if (layers.size() + parts.size() > 0 && !hasKnownPart) {
             problems.add("needs one part as its tag, of those in CONTRIBUTING.md");
         }
         if (has(path, "^ +@Tag\\(\"(?!long)")) {
