@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.SchemaIncompatibilityType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds why one schema cannot read another's data. Avro's library judges the simple types, and this class walks the others. The library's
@@ -32,6 +33,15 @@ final class AvroResolution {
 
     /** The first problems, in the order and the words of Avro's library. */
     List<Problem> problems(Schema reader, Schema writer) {
+        try {
+            return walk(reader, writer);
+        } catch (StackOverflowError tooDeep) {
+            // The size of a frame depends on the JIT compiler, so no number of levels fits every stack.
+            throw tooLarge();
+        }
+    }
+
+    private List<Problem> walk(Schema reader, Schema writer) {
         Map<Schema, List<Problem>> ofReader = known.computeIfAbsent(reader, unused -> new IdentityHashMap<>(2));
         List<Problem> found = ofReader.putIfAbsent(writer, List.of());
         if (found != null) {
@@ -83,7 +93,7 @@ final class AvroResolution {
         for (Schema branch : union.getTypes()) {
             boolean isOther =
                     isNamed(branch) && !(isNamed(writer) && SchemaCompatibility.schemaNameEquals(branch, writer));
-            if (!isOther && problems(branch, writer).isEmpty()) {
+            if (!isOther && walk(branch, writer).isEmpty()) {
                 return true;
             }
         }
@@ -97,34 +107,47 @@ final class AvroResolution {
         };
     }
 
+    /** The walk recurses through this method. Its other work has methods of its own, which keeps its stack frame small. */
     private void compareRecords(Schema reader, Schema writer, List<Problem> all) {
+        compareNames(reader, writer, all);
+        List<Schema.Field> fields = reader.getFields();
+        count(fields.size());
+        for (int index = 0; index < fields.size() && all.size() < MAX_PROBLEMS; index++) {
+            Schema.Field written = writtenField(fields.get(index), writer, all);
+            if (written != null) {
+                all.addAll(within(typeOfField(index), fields.get(index).schema(), written.schema()));
+            }
+        }
+    }
+
+    private void compareNames(Schema reader, Schema writer, List<Problem> all) {
         if (!SchemaCompatibility.schemaNameEquals(reader, writer)) {
             all.add(problem(SchemaIncompatibilityType.NAME_MISMATCH, "/name", "expected: " + writer.getFullName()));
         }
-        count(reader.getFields().size());
-        for (int index = 0; index < reader.getFields().size() && all.size() < MAX_PROBLEMS; index++) {
-            Schema.Field field = reader.getFields().get(index);
-            List<Schema.Field> written = Stream.concat(Stream.of(field.name()), field.aliases().stream())
-                    .distinct()
-                    .flatMap(name -> Stream.ofNullable(writer.getField(name)))
-                    .toList();
-            if (written.size() > 1) {
-                all.add(problem(
-                        SchemaIncompatibilityType.NAME_MISMATCH,
-                        "/fields/" + index,
-                        "the name and the aliases of " + field.name() + " match several written fields"));
-            } else if (written.size() == 1) {
-                all.addAll(within(
-                        "/fields/" + index + "/type",
-                        field.schema(),
-                        written.get(0).schema()));
-            } else if (!field.hasDefaultValue()) {
-                all.add(problem(
-                        SchemaIncompatibilityType.READER_FIELD_MISSING_DEFAULT_VALUE,
-                        "/fields/" + index,
-                        field.name()));
-            }
+    }
+
+    /** The one field of the writer that this field reads. Adds a problem for several, and for none without a default. */
+    private Schema.@Nullable Field writtenField(Schema.Field field, Schema writer, List<Problem> all) {
+        List<Schema.Field> written = Stream.concat(Stream.of(field.name()), field.aliases().stream())
+                .distinct()
+                .flatMap(name -> Stream.ofNullable(writer.getField(name)))
+                .toList();
+        if (written.size() > 1) {
+            all.add(problem(
+                    SchemaIncompatibilityType.NAME_MISMATCH,
+                    "/fields/" + field.pos(),
+                    "the name and the aliases of " + field.name() + " match several written fields"));
+        } else if (written.isEmpty() && !field.hasDefaultValue()) {
+            all.add(problem(
+                    SchemaIncompatibilityType.READER_FIELD_MISSING_DEFAULT_VALUE,
+                    "/fields/" + field.pos(),
+                    field.name()));
         }
+        return written.size() == 1 ? written.get(0) : null;
+    }
+
+    private static String typeOfField(int index) {
+        return "/fields/" + index + "/type";
     }
 
     private void askLibrary(Schema reader, Schema writer, List<Problem> all) {
@@ -140,7 +163,7 @@ final class AvroResolution {
     private List<Problem> within(String place, Schema reader, Schema writer) {
         int length = path.length();
         path.append(place);
-        List<Problem> found = problems(reader, writer);
+        List<Problem> found = walk(reader, writer);
         path.setLength(length);
         return found;
     }
@@ -160,8 +183,12 @@ final class AvroResolution {
     private void count(long more) {
         steps += more;
         if (steps > MAX_STEPS || depth > MAX_DEPTH) {
-            throw new InvalidSchema("the schemas are too large to compare: it takes more than " + MAX_STEPS
-                    + " steps or " + MAX_DEPTH + " levels");
+            throw tooLarge();
         }
+    }
+
+    private static InvalidSchema tooLarge() {
+        return new InvalidSchema("the schemas are too large to compare: it takes more than " + MAX_STEPS + " steps, "
+                + MAX_DEPTH + " levels or the thread's stack");
     }
 }

@@ -7,6 +7,7 @@ import io.ottla.schemas.InvalidSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
@@ -82,6 +83,16 @@ class AvroResolutionTest {
         assertThatThrownBy(() -> new AvroResolution().problems(chain, chain))
                 .isInstanceOf(InvalidSchema.class)
                 .hasMessageContaining("1000 levels");
+    }
+
+    @Test
+    void aChainThatExhaustsASmallStackBelowTheLimitIsRefusedToo() {
+        Schema chain = nested(990, 1, Schema.Type.INT);
+        FutureTask<Object> comparison = new FutureTask<>(() -> new AvroResolution().problems(chain, chain));
+
+        new Thread(null, comparison, "small stack", 160 << 10).start();
+
+        assertThatThrownBy(comparison::get).cause().isInstanceOf(InvalidSchema.class);
     }
 
     private static Schema nested(int levels, int fields, Schema.Type innermost) {
