@@ -233,7 +233,9 @@ class WriteAheadTest {
         await().pollInSameThread().pollDelay(Duration.ZERO).until(() -> {
             disk.wait(10);
             StackTraceElement[] stack = flush.getStackTrace();
-            return flush.getState() == Thread.State.BLOCKED
+            // A thread that has only just started has no frame, and may be blocked a moment later.
+            return stack.length > 0
+                    && flush.getState() == Thread.State.BLOCKED
                     && stack[0].getMethodName().equals("raiseLogStart");
         });
     }
