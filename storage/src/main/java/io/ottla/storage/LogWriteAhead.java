@@ -2,12 +2,13 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.DiskErrors;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One log's use of the {@link WriteAheadLog}. At most one of its segments has a stamp. The stamp goes when that segment is sealed or cut,
- * and then forced. Used by the log's single writer.
+ * and then forced. A stamp whose file is missing takes no entry, so the segment is forced and gets a new one. Used by the log's single writer.
  */
 final class LogWriteAhead {
     private static final int UNKNOWN = -1;
@@ -73,20 +74,20 @@ final class LogWriteAhead {
             return;
         }
         Part part = ticket.part();
-        if (stamp.isLimited() || stamp.baseOffset() < ticket.indexedTo()) {
+        if (stamp.isLimited() || stamp.isMissing() || stamp.baseOffset() < ticket.indexedTo()) {
             remove(stamp);
         } else if (part != null && part.stamp() == stamp) {
             durableBytes = Math.max(durableBytes, part.bytes());
         }
     }
 
-    /** Comes before the log is cut at this position of a segment. It waits for no fsync, unless the disk is full. */
+    /** Comes before the log is cut at this position of a segment. It waits for no fsync, unless the stamp cannot be renamed. */
     void cutting(long baseOffset, int position) throws IOException {
         if (stamp != null && stamp.baseOffset() >= baseOffset) {
             try {
                 stamp.limitTo(stamp.baseOffset() == baseOffset ? position : 0);
             } catch (IOException failure) {
-                if (!DiskErrors.isOutOfSpace(failure)) {
+                if (!(failure instanceof NoSuchFileException || DiskErrors.isOutOfSpace(failure))) {
                     throw failure;
                 }
                 leave();

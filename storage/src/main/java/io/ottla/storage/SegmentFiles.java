@@ -51,6 +51,26 @@ public final class SegmentFiles {
         return OptionalLong.of(Long.parseLong(digits));
     }
 
+    /** Where the intact batches of a folder's last segment end. Empty if there is none, or it cannot be read. */
+    public static OptionalLong intactEnd(Disk disk, Path directory) {
+        try {
+            long base = disk.list(directory).stream()
+                    .flatMapToLong(entry -> offset(entry.name(), LOG).stream())
+                    .max()
+                    .orElse(0);
+            try (FileChannel file = disk.open(path(directory, base, LOG), Disk.Mode.READ)) {
+                BatchCursor batches = new BatchCursor(file, 0, (int) file.size(), BatchCursor.SCAN_WINDOW);
+                long end = base;
+                while (batches.next() && batches.crcMatches()) {
+                    end = batches.lastOffset() + 1;
+                }
+                return OptionalLong.of(end);
+            }
+        } catch (IOException unreadable) {
+            return OptionalLong.empty();
+        }
+    }
+
     /** Forces a segment's records and indexes, whose names end in this suffix. */
     static void force(Disk disk, Path directory, long baseOffset, String suffix) throws IOException {
         for (String kind : OF_COMPACTION) {

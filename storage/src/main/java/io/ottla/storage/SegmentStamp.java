@@ -19,6 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An empty file beside a segment, which ties entries of the {@link WriteAheadLog} to it. Its name has a random id, and a limit after a
@@ -28,6 +30,7 @@ import org.apache.kafka.common.Uuid;
  * <p>{@link #read}, {@link #isRemoved} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
  */
 final class SegmentStamp {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentStamp.class);
     private static final String SUFFIX = ".stamp" + AtomicFile.TEMPORARY;
     private static final Pattern NAME =
             Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?" + Pattern.quote(SUFFIX));
@@ -41,7 +44,9 @@ final class SegmentStamp {
     private final long id = Uuid.randomUuid().getLeastSignificantBits();
 
     private int limit = NO_LIMIT;
+    private Path file;
     private volatile boolean removed;
+    private volatile boolean missing;
 
     /** A stamp on the disk. Its entries count for the bytes of {@code segment} below {@code limit}. */
     record Found(long id, Path file, Path segment, int limit) {
@@ -56,12 +61,13 @@ final class SegmentStamp {
         this.folder = folder;
         this.baseOffset = segment.baseOffset();
         this.segment = segment.log();
+        this.file = file(NO_LIMIT);
     }
 
     /** It survives a power failure once its folder is forced. */
     static SegmentStamp create(Disk disk, Path folder, Segment segment) throws IOException {
         SegmentStamp stamp = new SegmentStamp(disk, folder, segment);
-        disk.open(stamp.file(NO_LIMIT), Disk.Mode.CREATE).close();
+        disk.open(stamp.file, Disk.Mode.CREATE).close();
         return stamp;
     }
 
@@ -102,28 +108,34 @@ final class SegmentStamp {
         return removed;
     }
 
+    /** Whether {@link #read} has found that something else deleted the file. */
+    boolean isMissing() {
+        return missing;
+    }
+
     /** Whether a truncation has limited it, so that it takes no more entries. */
     boolean isLimited() {
         return limit != NO_LIMIT;
     }
 
     /** Comes before the segment is cut at this position. */
-    void limitTo(int position) throws IOException {
+    synchronized void limitTo(int position) throws IOException {
         if (position < limit) {
-            disk.rename(file(limit), file(position));
+            disk.rename(file, file(position));
+            file = file(position);
             limit = position;
         }
     }
 
     /** The segment has been forced since the last entry. */
-    void remove() throws IOException {
-        disk.delete(file(limit));
+    synchronized void remove() throws IOException {
+        disk.delete(file);
         removed = true;
     }
 
-    /** Fills the buffer from this position of the segment. Returns false if the segment has left its log. */
+    /** Fills the buffer from this position of the segment. Returns false if a replay would skip an entry with these bytes. */
     boolean read(ByteBuffer into, int position) throws IOException {
-        Optional<OpenFile> open = removed ? Optional.empty() : segment.tryAcquire();
+        Optional<OpenFile> open = exists() ? segment.tryAcquire() : Optional.empty();
         if (open.isEmpty()) {
             return false;
         }
@@ -133,6 +145,15 @@ final class SegmentStamp {
         } finally {
             open.get().release();
         }
+    }
+
+    /** A clean-up of temporary files may delete the stamp of a running node. */
+    private synchronized boolean exists() {
+        if (!removed && !missing && !disk.exists(file) && !segment.isGone()) {
+            LOG.warn("{}: something else has deleted this file; forcing its segment, and writing it again", file);
+            missing = true;
+        }
+        return !removed && !missing;
     }
 
     /** Makes the entries so far needless. Throws {@link ForceFailedException} if the disk fails. */

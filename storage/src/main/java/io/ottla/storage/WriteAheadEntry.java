@@ -1,8 +1,9 @@
 package io.ottla.storage;
 
+import io.ottla.storage.batch.BatchHeader;
 import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.function.LongPredicate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -13,7 +14,7 @@ import java.util.zip.CRC32C;
  * magic (4)  crc32c of the rest (4)  stamp (8)  position in the segment (4)  length (4)  bytes
  * </pre>
  */
-record WriteAheadEntry(long stamp, int position, ByteBuffer bytes) {
+public record WriteAheadEntry(long stamp, int position, ByteBuffer bytes) {
     static final int HEADER_BYTES = 24;
 
     /** "OWA" and the format's version. */
@@ -33,20 +34,28 @@ record WriteAheadEntry(long stamp, int position, ByteBuffer bytes) {
                 .putInt(at + CRC_AT, checksum(buffer, at, length));
     }
 
-    /** The intact entry of one of these stamps that begins at this index, if there is one. A whole header must fit there. */
-    static Optional<WriteAheadEntry> at(ByteBuffer file, int at, LongPredicate stamps) {
-        if (file.getInt(at) != MAGIC || !stamps.test(file.getLong(at + STAMP_AT))) {
-            return Optional.empty();
+    /** The intact entries of a file, in the order of their positions in it. */
+    public static List<WriteAheadEntry> allIn(ByteBuffer file) {
+        List<WriteAheadEntry> entries = new ArrayList<>();
+        int at = 0;
+        while (at <= file.limit() - HEADER_BYTES) {
+            if (isIntactAt(file, at)) {
+                ByteBuffer bytes = file.slice(at + HEADER_BYTES, file.getInt(at + LENGTH_AT));
+                entries.add(new WriteAheadEntry(file.getLong(at + STAMP_AT), file.getInt(at + POSITION_AT), bytes));
+                at += HEADER_BYTES + bytes.limit();
+            } else {
+                at++;
+            }
         }
+        return entries;
+    }
+
+    private static boolean isIntactAt(ByteBuffer file, int at) {
         int length = file.getInt(at + LENGTH_AT);
-        boolean intact = Integer.compareUnsigned(length, file.limit() - at - HEADER_BYTES) <= 0
+        int room = Math.min(WriteAheadLog.MAX_ENTRY_BYTES, file.limit() - at - HEADER_BYTES);
+        return file.getInt(at) == MAGIC
+                && Integer.compareUnsigned(length, room) <= 0
                 && file.getInt(at + CRC_AT) == checksum(file, at, length);
-        return intact
-                ? Optional.of(new WriteAheadEntry(
-                        file.getLong(at + STAMP_AT),
-                        file.getInt(at + POSITION_AT),
-                        file.slice(at + HEADER_BYTES, length)))
-                : Optional.empty();
     }
 
     private static int checksum(ByteBuffer buffer, int at, int length) {
@@ -55,7 +64,18 @@ record WriteAheadEntry(long stamp, int position, ByteBuffer bytes) {
         return (int) crc.getValue();
     }
 
-    int sizeInBytes() {
-        return HEADER_BYTES + bytes.limit();
+    /** The whole batches in its bytes. */
+    public List<ByteBuffer> batches() {
+        List<ByteBuffer> batches = new ArrayList<>();
+        int at = 0;
+        while (bytes.limit() - at >= BatchHeader.BYTES) {
+            int size = BatchHeader.sizeInBytes(bytes, at);
+            if (size < BatchHeader.BYTES || size > bytes.limit() - at) {
+                break;
+            }
+            batches.add(bytes.slice(at, size));
+            at += size;
+        }
+        return batches;
     }
 }

@@ -10,13 +10,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ import org.slf4j.LoggerFactory;
  * <p>Entries need no order, and old ones do no harm: each has bytes that its segment had, and a {@link SegmentStamp} that says so. They are
  * written although the segment may seem to have them, because after a failed fsync only the page cache does. What a damaged entry
  * leaves missing is damage of that log, which its recovery judges.
+ *
+ * <p>An entry without a stamp is never written back, because its segment may have been cut or deleted. But a copy of the directory
+ * may have dropped the stamp. So the files are set aside if a log ends below its recovery point, and such an entry ends at that point.
  */
 final class WriteAheadReplay {
     private static final Logger LOG = LoggerFactory.getLogger(WriteAheadReplay.class);
@@ -35,13 +40,20 @@ final class WriteAheadReplay {
     private static final int BLOCK_BYTES = 4_096;
 
     private final Disk disk;
+    private final Path root;
     private final Map<Long, SegmentStamp.Found> stamps = new HashMap<>();
 
     /** A log makes an entry only when all before it is durable. So an entry proves that a gap before it is damage, and no torn tail. */
     private final Map<TopicPartition, Long> durableBelow = new HashMap<>();
 
-    private WriteAheadReplay(Disk disk) {
+    /** The last offsets of the batches in entries without a stamp. */
+    private final Set<Long> unstampedEnds = new HashSet<>();
+
+    private final List<TopicPartition> unstampedLogs = new ArrayList<>();
+
+    private WriteAheadReplay(Disk disk, Path root) {
         this.disk = disk;
+        this.root = root;
     }
 
     /** Replays and deletes the write-ahead log of a locked directory, if it has one. */
@@ -51,12 +63,16 @@ final class WriteAheadReplay {
         if (files.isEmpty()) {
             return;
         }
-        WriteAheadReplay replay = new WriteAheadReplay(disk);
-        replay.findStamps(root);
+        WriteAheadReplay replay = new WriteAheadReplay(disk, root);
+        replay.findStamps();
         for (Path file : files) {
-            replay.entriesOf(replay.read(file)).forEach(replay::writeBack);
+            replay.byStamp(WriteAheadEntry.allIn(replay.read(file))).forEach(replay::writeBack);
         }
         checkpoints.raiseRecoveryPoints(replay.durableBelow);
+        List<TopicPartition> shortLogs = replay.findShortLogs(checkpoints);
+        if (!shortLogs.isEmpty()) {
+            replay.setAside(files, shortLogs);
+        }
         for (Path file : files) {
             disk.delete(file);
         }
@@ -67,12 +83,47 @@ final class WriteAheadReplay {
         LOG.info("{}: replayed the write-ahead log for {} segments", root, replay.stamps.size());
     }
 
-    private void findStamps(Path root) throws IOException {
+    private void findStamps() throws IOException {
         for (DirectoryEntry entry : disk.list(root)) {
-            if (entry.directory() && PartitionFolder.parse(entry.name()).isPresent()) {
-                SegmentStamp.in(disk, root.resolve(entry.name())).forEach(stamp -> stamps.put(stamp.id(), stamp));
+            Optional<TopicPartition> partition = PartitionFolder.parse(entry.name());
+            if (entry.directory() && partition.isPresent()) {
+                List<SegmentStamp.Found> found = SegmentStamp.in(disk, root.resolve(entry.name()));
+                found.forEach(stamp -> stamps.put(stamp.id(), stamp));
+                if (found.isEmpty()) {
+                    unstampedLogs.add(partition.get());
+                }
             }
         }
+    }
+
+    /** A flush leaves the recovery point at its last offset, or right behind it. Only logs with such a point are read. */
+    private List<TopicPartition> findShortLogs(DirectoryCheckpoints checkpoints) {
+        return unstampedLogs.stream()
+                .filter(partition -> {
+                    long point = checkpoints.recoveryPoint(partition);
+                    Path folder = root.resolve(PartitionFolder.name(partition));
+                    return point > 0
+                            && (unstampedEnds.contains(point) || unstampedEnds.contains(point - 1))
+                            && SegmentFiles.intactEnd(disk, folder).orElse(point) < point;
+                })
+                .toList();
+    }
+
+    private void setAside(List<Path> files, List<TopicPartition> shortLogs) throws IOException {
+        Path folder = root.resolve(PartitionFolder.cutTailName(shortLogs.get(0), Instant.now()));
+        LOG.warn(
+                "{}: the logs {} lack their newest records. The write-ahead log may have them, but their *.stamp files"
+                        + " are missing, as after a copy without *.tmp. It is kept in {} until"
+                        + " ottla.unclaimed.logs.retention.ms has passed; ottla log dump --records prints its files",
+                root,
+                shortLogs,
+                folder);
+        disk.createDirectories(folder);
+        disk.syncDirectory(root);
+        for (Path file : files) {
+            disk.rename(file, folder.resolve(file.getFileName()));
+        }
+        disk.syncDirectory(folder);
     }
 
     /** Blocks that cannot be read count as zeros (safety rule R11). */
@@ -97,16 +148,15 @@ final class WriteAheadReplay {
         }
     }
 
-    private Map<SegmentStamp.Found, List<WriteAheadEntry>> entriesOf(ByteBuffer file) {
+    private Map<SegmentStamp.Found, List<WriteAheadEntry>> byStamp(List<WriteAheadEntry> all) {
         Map<SegmentStamp.Found, List<WriteAheadEntry>> entries = new LinkedHashMap<>();
-        for (int at = 0; at <= file.limit() - WriteAheadEntry.HEADER_BYTES; ) {
-            Optional<WriteAheadEntry> entry = WriteAheadEntry.at(file, at, stamps::containsKey);
-            if (entry.isPresent()) {
-                entries.computeIfAbsent(
-                                Objects.requireNonNull(stamps.get(entry.get().stamp())), unused -> new ArrayList<>())
-                        .add(entry.get());
+        for (WriteAheadEntry entry : all) {
+            SegmentStamp.Found stamp = stamps.get(entry.stamp());
+            if (stamp != null) {
+                entries.computeIfAbsent(stamp, unused -> new ArrayList<>()).add(entry);
+            } else {
+                entry.batches().forEach(batch -> unstampedEnds.add(BatchHeader.lastOffset(batch, 0)));
             }
-            at += entry.isPresent() ? entry.get().sizeInBytes() : 1;
         }
         return entries;
     }

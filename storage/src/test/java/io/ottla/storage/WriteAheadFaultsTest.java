@@ -15,6 +15,7 @@ import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.dump.LogDump;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
@@ -252,5 +253,79 @@ class WriteAheadFaultsTest {
 
         disk.setCapacity(Long.MAX_VALUE);
         assertThat(afterPowerFailure(disk, 1).values(0)).containsExactly("0=first", "1=second");
+    }
+
+    private void deleteStampsOf(String folder) throws IOException {
+        for (SegmentStamp.Found stamp : SegmentStamp.in(disk, ROOT.resolve(folder))) {
+            disk.delete(stamp.file());
+        }
+        disk.syncDirectory(ROOT.resolve(folder));
+    }
+
+    @Test
+    void aLogWhoseStampIsDeletedGetsANewOneBeforeItAcknowledgesMore() throws IOException {
+        DurableLogs durable = started(disk, 2);
+        durable.write("second");
+        deleteStampsOf("orders-0");
+
+        durable.write("third");
+        assertThat(afterPowerFailure(disk, 2).values(0)).containsExactly("0=first", "1=second", "2=third");
+
+        DurableLogs again = afterPowerFailure(disk, 2);
+        again.write("fourth");
+        deleteStampsOf("orders-0");
+        IntStream.range(0, 98).forEach(number -> again.write("v" + number));
+        assertThat(again.write("last")).as("logs that write ahead").isEqualTo(2);
+        assertThat(afterPowerFailure(disk, 2).values(0)).hasSize(103);
+    }
+
+    @Test
+    void aLogWhoseStampIsDeletedCanBeTruncated() throws IOException {
+        DurableLogs durable = started(disk, 1);
+        List.of("kept", "cut").forEach(durable::write);
+        deleteStampsOf("orders-0");
+
+        durable.logs.get(0).truncateTo(2);
+        durable.flush();
+
+        assertThat(afterPowerFailure(disk, 1).values(0)).containsExactly("0=first", "1=kept");
+    }
+
+    @Test
+    void isSetAsideIfALogEndsShortAndItsStampIsMissing() throws IOException {
+        DurableLogs durable = started(disk, 2);
+        List.of("second", "third").forEach(durable::write);
+        durable.directory.checkpoint();
+        disk.powerGone();
+        deleteStampsOf("orders-1");
+
+        DurableLogs after = afterPowerFailure(disk, 2);
+
+        assertThat(after.values(0)).containsExactly("0=first", "1=second", "2=third");
+        assertThat(after.values(1)).containsExactly("0=first");
+        assertThat(after.directory.strays().cutTails()).hasSize(1);
+        Path kept = after.directory.strays().cutTails().get(0);
+        StringBuilder dump = new StringBuilder();
+        new LogDump(disk, true).dump(kept.resolve("write-ahead-0"), dump);
+        assertThat(dump).contains("offsets 1..1", "second", "offsets 2..2", "third");
+        assertThat(afterPowerFailure(disk, 2).directory.strays().cutTails()).containsExactly(kept);
+    }
+
+    @Test
+    void entriesOfDeletedTruncatedAndForcedLogsRaiseNoWarning() {
+        DurableLogs durable = started(disk, 4);
+        List.of("second", "third").forEach(durable::write);
+        durable.directory.checkpoint();
+        durable.directory.deleteLog(durable.logs.remove(3)).run();
+        durable.logs.get(2).truncateTo(2);
+        durable.flush();
+        durable.logs.get(1).close();
+
+        DurableLogs after = afterPowerFailure(disk, 3);
+
+        assertThat(after.values(1)).hasSize(3);
+        assertThat(after.values(2)).hasSize(2);
+        assertThat(after.directory.strays().bytes()).isZero();
+        assertThat(after.directory.strays().cutTails()).isEmpty();
     }
 }

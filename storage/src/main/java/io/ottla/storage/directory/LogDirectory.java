@@ -1,6 +1,5 @@
 package io.ottla.storage.directory;
 
-import io.ottla.storage.BatchCursor;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.DirectoryCheckpoints;
 import io.ottla.storage.LogContext;
@@ -11,7 +10,6 @@ import io.ottla.storage.PartitionLog;
 import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.WriteAheadLog;
-import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
@@ -23,7 +21,6 @@ import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -141,25 +138,9 @@ public final class LogDirectory implements AutoCloseable {
         return neverFlushed;
     }
 
-    /** Where the whole batches of a log that is not open end; -1 if that cannot be read. */
+    /** Where the intact batches of a log that is not open end; -1 if that cannot be read. */
     long endOffsetOf(FoundLog log) {
-        try {
-            long base = context.disk().list(log.path()).stream()
-                    .flatMapToLong(entry -> SegmentFiles.offset(entry.name(), SegmentFiles.LOG).stream())
-                    .max()
-                    .orElse(-1);
-            try (FileChannel file = context.disk()
-                    .open(SegmentFiles.path(log.path(), Math.max(0, base), SegmentFiles.LOG), Disk.Mode.READ)) {
-                BatchCursor batches = new BatchCursor(file, 0, (int) file.size(), BatchCursor.SCAN_WINDOW);
-                long end = base;
-                while (batches.next()) {
-                    end = BatchHeader.lastOffset(batches.headerBytes(), 0) + 1;
-                }
-                return end;
-            }
-        } catch (IOException unreadable) {
-            return -1;
-        }
+        return SegmentFiles.intactEnd(context.disk(), log.path()).orElse(-1);
     }
 
     /** Whether this log ended below its recovery point when it was opened, so that flushed records are gone. Told once. */

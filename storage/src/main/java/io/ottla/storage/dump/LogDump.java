@@ -2,6 +2,7 @@ package io.ottla.storage.dump;
 
 import io.ottla.storage.BatchCursor;
 import io.ottla.storage.SegmentFiles;
+import io.ottla.storage.WriteAheadEntry;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Optional;
 import org.apache.kafka.common.record.internal.CompressionType;
 
@@ -27,13 +29,15 @@ public final class LogDump {
     }
 
     /**
-     * Prints a file, whose kind its name tells: {@code .log}, {@code .index}, {@code .timeindex}, {@code .txnindex}, {@code .snapshot} or a checkpoint.
+     * Prints a file, whose kind its name tells: {@code .log}, {@code .index}, {@code .timeindex}, {@code .txnindex}, {@code .snapshot}, a checkpoint or a write-ahead file.
      * Throws {@link IOException} when it cannot be read, {@link IllegalArgumentException} when it is of another kind.
      */
     public void dump(Path file, Appendable out) throws IOException {
         String name = String.valueOf(file.getFileName());
         if (name.endsWith(SegmentFiles.LOG)) {
             dumpLog(file, out);
+        } else if (name.matches("write-ahead-\\d")) {
+            dumpWriteAhead(file, out);
         } else {
             IndexDump.dump(name, Io.readFile(disk, file), out);
         }
@@ -44,7 +48,11 @@ public final class LogDump {
             int size = Math.toIntExact(channel.size());
             BatchCursor cursor = new BatchCursor(channel, 0, size, BatchCursor.SCAN_WINDOW);
             while (cursor.next()) {
-                dumpBatch(cursor, out);
+                boolean intact = cursor.crcMatches();
+                dumpHeader(cursor.headerBytes(), cursor.position(), intact, out);
+                if (records && intact) {
+                    RecordDump.dump(cursor.batchBytes(), out);
+                }
             }
             if (!cursor.isIntact()) {
                 out.append("no batch at position " + cursor.position() + ", " + (size - cursor.position())
@@ -53,11 +61,24 @@ public final class LogDump {
         }
     }
 
-    private void dumpBatch(BatchCursor cursor, Appendable out) throws IOException {
-        boolean intact = cursor.crcMatches();
-        ByteBuffer header = cursor.headerBytes();
+    /** The entries of one segment have the same stamp. */
+    private void dumpWriteAhead(Path file, Appendable out) throws IOException {
+        for (WriteAheadEntry entry : WriteAheadEntry.allIn(Io.readFile(disk, file))) {
+            int position = entry.position();
+            for (ByteBuffer batch : entry.batches()) {
+                out.append("stamp " + HexFormat.of().toHexDigits(entry.stamp()) + " ");
+                dumpHeader(batch, position, true, out);
+                position += batch.limit();
+                if (records) {
+                    RecordDump.dump(batch, out);
+                }
+            }
+        }
+    }
+
+    private static void dumpHeader(ByteBuffer header, int position, boolean intact, Appendable out) throws IOException {
         out.append("offsets " + BatchHeader.baseOffset(header, 0) + ".." + BatchHeader.lastOffset(header, 0))
-                .append(" position " + cursor.position() + " size " + cursor.sizeInBytes())
+                .append(" position " + position + " size " + BatchHeader.sizeInBytes(header, 0))
                 .append(" records " + BatchHeader.recordCount(header, 0))
                 .append(" epoch " + BatchHeader.leaderEpoch(header, 0))
                 .append(BatchHeader.isLogAppendTime(header, 0) ? " logAppendTime " : " maxTimestamp ")
@@ -67,9 +88,6 @@ public final class LogDump {
                 .append(BatchHeader.isTransactional(header, 0) ? " transactional" : "")
                 .append(BatchHeader.isControl(header, 0) ? " control" : "")
                 .append(intact ? " crc ok\n" : " crc WRONG\n");
-        if (records && intact) {
-            RecordDump.dump(cursor.batchBytes(), out);
-        }
     }
 
     private static String producer(ByteBuffer header) {

@@ -24,7 +24,7 @@ public final class LogDumpCommand implements Callable<Integer> {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "A .log, .index, .timeindex, .txnindex or .snapshot file, or a checkpoint.")
+            description = "A .log, .index, .timeindex, .txnindex, .snapshot or write-ahead file, or a checkpoint.")
     private List<Path> files;
 
     @Option(names = "--records", description = "Show the records of each batch too.")
