@@ -11,7 +11,7 @@ import org.apache.kafka.common.Uuid;
  * @param unreachable the brokers that it follows, and whose Kafka port has not answered for the time of a stall
  */
 public record StallReport(Disks disks, List<Replica> replicas, List<Integer> unreachable) {
-    /** The most replicas in one report. The others follow once these have left their ISRs. */
+    /** The most replicas in one report. The others follow in later reports. */
     public static final int MAX_REPLICAS = 1_000;
 
     public StallReport {

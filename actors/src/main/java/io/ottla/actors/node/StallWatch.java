@@ -115,6 +115,11 @@ final class StallWatch {
                         .add(new StallReport.Replica(replica.id().topicId(), partition.partition()));
             }
         }
+        if (leaders.size() + followers.size() > StallReport.MAX_REPLICAS) {
+            // Replicas that stay in their ISRs must not fill every report.
+            Collections.shuffle(leaders);
+            Collections.shuffle(followers);
+        }
         leaders.addAll(followers);
         return leaders.subList(0, Math.min(leaders.size(), StallReport.MAX_REPLICAS));
     }

@@ -72,15 +72,12 @@ final class IsrDecisions {
         if (refusal != Errors.NONE) {
             return refusal;
         }
-        List<Integer> isr = withoutStalled(partition, proposal);
+        PartitionRules rules = defaults.of(image, topic.get().name());
+        List<Integer> isr = withoutStalled(partition, proposal, rules);
         if (isr.size() < proposal.isr().size() && Set.copyOf(isr).equals(Set.copyOf(partition.isr()))) {
             return Errors.INELIGIBLE_REPLICA;
         }
-        Optional<PartitionChange> change = new PartitionDraft(
-                        proposal.topicId(),
-                        partition,
-                        defaults.of(image, topic.get().name()),
-                        brokers)
+        Optional<PartitionChange> change = new PartitionDraft(proposal.topicId(), partition, rules, brokers)
                 .inSync(isr)
                 .change();
         change.ifPresent(changes::add);
@@ -89,15 +86,21 @@ final class IsrDecisions {
     }
 
     /**
-     * A replica whose reads hang may still fetch, and would be taken out again at once (safety rule M11). In an idle partition its
-     * leader proposes it again and again, which must not keep the others out.
+     * A stalled replica may still fetch. It rejoins only if the others lack min.insync.replicas, because it would otherwise be taken out
+     * again at once (safety rule M11). In an idle partition its leader proposes it again and again, which must not keep the others out.
      */
-    private List<Integer> withoutStalled(PartitionImage partition, IsrProposal proposal) {
+    private static List<Integer> withoutStalled(PartitionImage partition, IsrProposal proposal, PartitionRules rules) {
         TopicPlace place = new TopicPlace(proposal.topicId(), proposal.partition());
-        return proposal.isr().stream()
-                .map(ReplicaState::brokerId)
-                .filter(id -> partition.isr().contains(id) || !defaults.stalls().isStalled(id, place))
+        List<Integer> proposed =
+                proposal.isr().stream().map(ReplicaState::brokerId).toList();
+        List<Integer> well = proposed.stream()
+                .filter(id -> !rules.stalls().isStalled(id, place))
                 .toList();
+        return well.size() < partition.minInSync(rules.minInSync())
+                ? proposed
+                : proposed.stream()
+                        .filter(id -> well.contains(id) || partition.isr().contains(id))
+                        .toList();
     }
 
     private static Errors refusal(PartitionImage partition, BrokerStates brokers, int leader, IsrProposal proposal) {

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Takes stalled replicas out of their ISRs, and so moves their leaderships (safety rule M11). */
+/** Moves the leaderships of stalled replicas, and takes them out of the ISRs that can spare them (safety rule M11). */
 final class StallDecisions {
     private final PartitionRules defaults;
 

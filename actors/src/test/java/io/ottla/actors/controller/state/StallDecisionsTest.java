@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Safety rule M11. Node n leads partition n - 1, and two replicas must be in sync. */
@@ -25,7 +26,7 @@ class StallDecisionsTest {
     private static final long STALL_MS = 7_500;
     private static final StallReport ALL_DISKS = new StallReport(StallReport.Disks.ALL, List.of(), List.of());
 
-    private final PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
+    private PartitionRules rules = new PartitionRules(2, false, new ReportedLogs(), new StallBook());
     private MetadataImage image = cluster(3);
     private Set<UUID> older = Set.of();
     private long nowMs;
@@ -66,24 +67,65 @@ class StallDecisionsTest {
     }
 
     @Test
-    void theLastButOneReplicaStaysEligible() {
+    void atTheMinimumAStalledBrokerOnlyGivesUpItsLeaderships() {
         image = Clusters.fenced(image, 3);
 
         report(Map.of(1, ALL_DISKS));
 
-        assertThat(partition(0).leader()).isEqualTo(2);
-        assertThat(partition(0).elr()).containsExactly(1);
+        assertThat(List.of(partition(0), partition(1), partition(2))).allSatisfy(partition -> {
+            assertThat(partition.leader()).isEqualTo(2);
+            assertThat(partition.isr()).containsExactlyInAnyOrder(1, 2);
+        });
+        assertNothingMoves(Map.of(1, ALL_DISKS));
+    }
+
+    @Test
+    void aStalledReplicaThatHasCaughtUpRejoinsAnIsrBelowTheMinimum() {
+        report(Map.of(1, ALL_DISKS));
+        image = Clusters.fenced(image, 3);
+
+        propose(List.of(2, 1));
+
+        assertThat(partition(0).isr()).containsExactly(2, 1);
+        assertNothingMoves(Map.of(1, ALL_DISKS));
     }
 
     @Test
     void aStalledReplicaOfAnIdlePartitionKeepsNoOtherOut() {
-        image = Clusters.fenced(image, 3);
         report(Map.of(1, ALL_DISKS));
-        image = Clusters.unfenced(image, 3);
+        image = Clusters.unfenced(Clusters.fenced(image, 3), 3);
 
         catchUp();
 
         assertThat(partition(0).isr()).containsExactlyInAnyOrder(2, 3);
+    }
+
+    /** Every set of stalled brokers and of stopped ones, under every minimum. */
+    @Test
+    void noStallTakesAnIsrBelowItsMinimumOrLeavesALeaderThatAWellReplicaCouldReplace() {
+        List<Integer> five = List.of(1, 2, 3, 4, 5);
+        for (int minimum = 1; minimum <= 5; minimum++) {
+            for (int states = 0; states < 243; states++) {
+                String digits = Integer.toString(243 + states, 3);
+                int[] stopped = IntStream.rangeClosed(1, 5)
+                        .filter(id -> digits.charAt(id) == '1')
+                        .toArray();
+                Map<Integer, StallReport> stalled = new HashMap<>();
+                five.stream().filter(id -> digits.charAt(id) == '2').forEach(id -> stalled.put(id, ALL_DISKS));
+                rules = new PartitionRules(minimum, false, new ReportedLogs(), new StallBook());
+                image = Clusters.fenced(Clusters.with(Clusters.of(5), "orders", 5, List.of(five)), stopped);
+                int before = partition(0).isr().size();
+
+                report(stalled);
+
+                boolean moves = 2 * stalled.size() <= before;
+                int expected = moves && before - stalled.size() >= minimum ? before - stalled.size() : before;
+                assertThat(partition(0).isr())
+                        .as("minimum %d, states %s", minimum, digits)
+                        .hasSize(expected);
+                assertThat(moves && stalled.containsKey(partition(0).leader())).isFalse();
+            }
+        }
     }
 
     @Test
@@ -186,7 +228,7 @@ class StallDecisionsTest {
         report(Map.of(1, misses(3, 4, 5), 2, misses(3, 4, 5), 3, misses(1, 2), 4, misses(1, 2), 5, misses(1, 2)));
 
         assertThat(rules.stalls().reasons()).containsOnlyKeys(1, 2);
-        assertThat(partition(0).isr()).containsExactly(3);
+        assertThat(partition(0).leader()).isEqualTo(3);
     }
 
     @Test
@@ -236,15 +278,17 @@ class StallDecisionsTest {
 
     /** The leader of partition 0 proposes all replicas. */
     private void catchUp() {
+        propose(partition(0).replicas());
+    }
+
+    private void propose(List<Integer> isr) {
         PartitionImage partition = partition(0);
         IsrProposal proposal = new IsrProposal(
                 Clusters.topic(image, "orders").id(),
                 0,
                 partition.leaderEpoch(),
                 partition.partitionEpoch(),
-                partition.replicas().stream()
-                        .map(id -> new ReplicaState(id, -1))
-                        .toList());
+                isr.stream().map(id -> new ReplicaState(id, -1)).toList());
         long epoch = image.brokers().get(partition.leader()).epoch();
         AlterPartitions command = new AlterPartitions(partition.leader(), epoch, List.of(proposal), TestRefs.nobody());
         image = MetadataReplay.replay(

@@ -244,7 +244,10 @@ public final class PartitionDraft {
         return isr.size() == 1 && before.elr().isEmpty() ? forget(leader) : ledWithStore();
     }
 
-    /** Stalled replicas leave the ISR, if it has one that is well (safety rule M11). */
+    /**
+     * A replica that is well takes the leadership from a stalled one (safety rule M11). Stalled replicas leave the ISR only if the rest has
+     * min.insync.replicas. Otherwise they stay as followers, because a slow disk may still keep up.
+     */
     public PartitionDraft withoutStalled() {
         StallBook stalls = rules.stalls();
         List<Integer> serving = isr.stream()
@@ -257,14 +260,21 @@ public final class PartitionDraft {
         if (well.isEmpty()) {
             return this;
         }
-        isr = isr.stream().filter(id -> !stalls.isStalled(id, place())).toList();
-        if (stalls.givesWayOverLink(leader)) {
-            List<Integer> reached =
-                    well.stream().filter(id -> !stalls.givesWayTo(leader, id)).toList();
-            return ledByOneOf(reached.isEmpty() ? well : reached);
+        boolean leaderGivesWay = stalls.givesWayOverLink(leader) || stalls.isStalled(leader, place());
+        List<Integer> rest = isr.stream()
+                .filter(id -> !stalls.isStalled(id, place()))
+                .filter(id -> stalls.givesWayOverLink(leader) || !stalls.givesWayTo(id, leader))
+                .toList();
+        if (rest.size() >= minInSync()) {
+            isr = rest;
         }
-        isr = isr.stream().filter(id -> !stalls.givesWayTo(id, leader)).toList();
-        return isr.contains(leader) ? this : ledByOneOf(well);
+        List<Integer> reached =
+                well.stream().filter(id -> !stalls.givesWayTo(leader, id)).toList();
+        return leaderGivesWay ? ledByOneOf(reached.isEmpty() ? well : reached) : this;
+    }
+
+    private int minInSync() {
+        return PartitionImage.minInSync(rules.minInSync(), replicas.size() - adding.size());
     }
 
     /** An operator accepts that records are lost. */
@@ -401,9 +411,8 @@ public final class PartitionDraft {
      * are in sync that the high watermark stands (safety rule R2).
      */
     private List<Integer> elr() {
-        int needed = PartitionImage.minInSync(rules.minInSync(), replicas.size() - adding.size());
         boolean nobodyRelied = forced || (elrCleared && leader != PartitionImage.NO_LEADER);
-        if (nobodyRelied || isr.size() >= needed) {
+        if (nobodyRelied || isr.size() >= minInSync()) {
             return List.of();
         }
         Set<Integer> candidates = new LinkedHashSet<>(before.elr());
