@@ -140,7 +140,10 @@ final class MirrorCommands {
                 refuse(name, "the topic is " + status.state() + ": promote it when it is mirroring, or use failover");
             }
         }
-        refuseUnmirrored(LinkPart.timeout(links.node()));
+        // A source that does not answer must not hide why every topic is refused.
+        if (!mirrors.isEmpty() || results.values().stream().noneMatch(TopicResult::refused)) {
+            refuseUnmirrored(LinkPart.timeout(links.node()));
+        }
         endSearch();
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
         // A promote of a topic that is being swapped only changes what it waits for.
