@@ -11,7 +11,10 @@ record AbortedLookup(LogView view) {
     /** See {@link LogView#abortedTransactions(long, long)}. */
     Optional<List<AbortedTransaction>> between(long from, long to) {
         for (Hole hole : view.holes()) {
-            if (hole.undecidedFrom() < hole.from() && from < hole.from() && to > hole.undecidedFrom()) {
+            if (hole instanceof Hole.MissingRange missing
+                    && missing.undecidedFrom() < hole.from()
+                    && from < hole.from()
+                    && to > missing.undecidedFrom()) {
                 throw new DamagedLogException(hole);
             }
         }

@@ -95,8 +95,7 @@ final class AppendChunk {
     LeaderEpochs addEpochsTo(LeaderEpochs before) {
         LeaderEpochs epochs = before;
         for (int at = bytes.position(); at < bytes.limit(); at += BatchHeader.sizeInBytes(bytes, at)) {
-            epochs = SegmentRecovery.addIfNewer(
-                    epochs, BatchHeader.leaderEpoch(bytes, at), BatchHeader.baseOffset(bytes, at));
+            epochs = epochs.assignIfNewer(BatchHeader.leaderEpoch(bytes, at), BatchHeader.baseOffset(bytes, at));
         }
         return epochs;
     }

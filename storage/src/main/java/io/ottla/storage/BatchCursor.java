@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Io;
 import java.io.EOFException;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -30,7 +30,7 @@ public final class BatchCursor {
     private int position;
     private int next;
     private boolean intact = true;
-    private List<Hole> skipped = List.of();
+    private List<DamagedBytes> skipped = List.of();
 
     public BatchCursor(FileChannel channel, int start, int end, int windowBytes) {
         this(channel, start, end, ByteBuffer.allocate(Math.max(BatchHeader.BYTES, Math.min(windowBytes, end - start))));
@@ -47,7 +47,7 @@ public final class BatchCursor {
     }
 
     /** Has it pass over the damaged bytes of these holes, which are in order. */
-    BatchCursor skipping(List<Hole> holes) {
+    BatchCursor skipping(List<DamagedBytes> holes) {
         skipped = holes;
         return this;
     }
@@ -55,7 +55,7 @@ public final class BatchCursor {
     /** Moves to the next batch. */
     public boolean next() throws IOException {
         for (int index = 0; index < skipped.size(); index++) {
-            Hole.Damage damage = Objects.requireNonNull(skipped.get(index).damage());
+            DamagedBytes damage = skipped.get(index);
             next = next == damage.start() ? damage.end() : next;
         }
         position = next;

@@ -102,9 +102,7 @@ public final class DirectoryCheckpoints {
             file.write(offsets);
             return true;
         } catch (IOException failure) {
-            if (!DiskErrors.isOutOfSpace(failure)) {
-                throw failure;
-            }
+            DiskErrors.throwUnlessOutOfSpace(failure);
             return false;
         }
     }
@@ -196,9 +194,7 @@ public final class DirectoryCheckpoints {
         try {
             file.lower(offsets, partition, limit);
         } catch (IOException failure) {
-            if (!DiskErrors.isOutOfSpace(failure)) {
-                throw failure;
-            }
+            DiskErrors.throwUnlessOutOfSpace(failure);
             file.delete();
         }
     }

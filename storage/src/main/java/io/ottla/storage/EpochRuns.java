@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The leader epochs that a log's batches carry. No checksum covers them, so they replace the log's own only if they never fall. One thread.
  */
-final class EpochRuns implements SegmentCheck.Visitor {
+final class EpochRuns implements SegmentSurvey.Visitor {
     private final List<Run> runs = new ArrayList<>();
     private boolean fall;
 
@@ -56,7 +56,7 @@ final class EpochRuns implements SegmentCheck.Visitor {
         LeaderEpochs kept = before;
         for (EpochStart start : known.starts()) {
             if (start.offset() > after && start.offset() <= upTo && start.epoch() <= highestEpoch) {
-                kept = SegmentRecovery.addIfNewer(kept, start.epoch(), start.offset());
+                kept = kept.assignIfNewer(start.epoch(), start.offset());
             }
         }
         return kept;

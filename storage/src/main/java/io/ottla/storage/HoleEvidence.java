@@ -1,7 +1,8 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.LostMarker.Outcome;
-import io.ottla.storage.SealedSegmentsFile.Covered;
+import io.ottla.storage.SegmentNotes.Covered;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
@@ -16,7 +17,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 
@@ -27,8 +27,8 @@ import java.util.SortedSet;
 final class HoleEvidence {
     private final Disk disk;
     private final Path directory;
-    private final LogSurvey.Part part;
-    private final Hole hole;
+    private final SurveyedSegment part;
+    private final DamagedBytes hole;
     private final List<AbortedTransaction> confirmed = new ArrayList<>();
     private final List<AbortedTransaction> unconfirmed = new ArrayList<>();
     private final Map<Long, Long> nextBatchByProducer = new HashMap<>();
@@ -43,7 +43,7 @@ final class HoleEvidence {
      */
     record Verdict(Outcome outcome, long lastOffset) {}
 
-    HoleEvidence(Disk disk, Path directory, LogSurvey.Part part, Hole hole) {
+    HoleEvidence(Disk disk, Path directory, SurveyedSegment part, DamagedBytes hole) {
         this.disk = disk;
         this.directory = directory;
         this.part = part;
@@ -62,7 +62,7 @@ final class HoleEvidence {
             unconfirmed.addAll(TransactionIndex.parse(content(disk, file)));
         }
         part.walk(
-                Objects.requireNonNull(hole.damage()).end(),
+                hole.end(),
                 batch -> {
                     if (batch.isTransactional()) {
                         nextBatchByProducer.putIfAbsent(batch.producerId(), batch.baseOffset());

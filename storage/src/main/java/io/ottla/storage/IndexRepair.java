@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * Compares the indexes and leader epochs of one intact segment with its batches, and rebuilds what is wrong (safety rule R11). It needs no
  * other replica. Runs on the thread of a {@link LogRepair}.
  */
-final class IndexRepair implements SegmentCheck.Visitor {
+final class IndexRepair implements SegmentSurvey.Visitor {
     private final LogState log;
     private final LogView view;
     private final int index;
@@ -58,7 +58,7 @@ final class IndexRepair implements SegmentCheck.Visitor {
 
     /** After the last batch: seals an active segment whose indexes are wrong. Returns whether it must be checked again for that. */
     boolean seal() throws IOException {
-        return isActive() && !wrongFiles().isEmpty() && owner.mend(new LogMend.Seal(view, segment));
+        return isActive() && !wrongFiles().isEmpty() && mend(writer -> writer.seal(segment.segment()));
     }
 
     /** After the last batch: rebuilds what is wrong, and returns that. */
@@ -70,7 +70,7 @@ final class IndexRepair implements SegmentCheck.Visitor {
             if (!fault.rebuilt() || view.epochOf(otherEpochAt).isPresent()) {
                 faults.add(fault);
             }
-        } else if (isActive() && !log.epochFileHolds(view) && owner.mend(new LogMend.EpochFile(view))) {
+        } else if (isActive() && !log.epochFileHolds(view) && mend(writer -> log.restoreEpochFile())) {
             faults.add(fault(LeaderEpochFile.NAME, true));
         }
         List<String> wrong = wrongFiles();
@@ -127,7 +127,7 @@ final class IndexRepair implements SegmentCheck.Visitor {
             }
             beside.flushIndexes();
             SegmentFiles.force(log.context.disk(), log.directory, base, suffix);
-            boolean made = owner.mend(new LogMend.Reindex(view, segment, suffix));
+            boolean made = mend(writer -> writer.reindex(segment.segment(), suffix));
             log.context.disk().syncDirectory(log.directory);
             return made;
         } finally {
@@ -150,17 +150,21 @@ final class IndexRepair implements SegmentCheck.Visitor {
         if (whole && runs.fall() && otherEpochsInLog == 1 && known.isPresent()) {
             return fault(
                     "the leader epoch of the batch at offset " + otherEpochAt,
-                    owner.mend(new LogMend.BatchEpoch(view, segment, otherEpochPosition, known.getAsInt())));
+                    mend(writer -> writer.restoreEpoch(segment.segment(), otherEpochPosition, known.getAsInt())));
         }
         if (runs.areDamaged(view.epochs())) {
             return new IndexFault(
                     "a batch has a damaged leader epoch; the first that differs is at offset " + otherEpochAt, false);
         }
-        return fault(LeaderEpochFile.NAME, whole && owner.mend(new LogMend.Epochs(view, runs)));
+        return fault(LeaderEpochFile.NAME, whole && mend(writer -> writer.correctEpochs(runs)));
     }
 
     /** Returns whether the segment is intact. */
-    private boolean read(int which, SegmentCheck.Visitor visitor) throws IOException {
-        return SegmentCheck.visitAll(view, which, pace, visitor);
+    private boolean read(int which, SegmentSurvey.Visitor visitor) throws IOException {
+        return SegmentSurvey.visitAll(view, which, pace, visitor);
+    }
+
+    private boolean mend(LogMend.Change change) {
+        return owner.mend(new LogMend(view, change));
     }
 }

@@ -56,12 +56,12 @@ final class KeptRecords {
         copy(segment, position, SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG));
     }
 
-    /** Warns, and moves a segment's file here, because its end cannot be read or believed. The segment gets a copy of the bytes below its size. */
-    void exchange(Segment segment) throws IOException {
-        Path file = segment.log().path();
+    /** Warns, and moves a segment's file here, because its end cannot be read or trusted. A copy of the view's bytes takes its place. */
+    void exchange(SegmentView readable) throws IOException {
+        Path file = readable.segment().log().path();
         Path start = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY);
-        copy(segment.view(), 0, start);
-        segment.log().evict();
+        copy(readable, 0, start);
+        readable.segment().markGone();
         disk.rename(file, folder.resolve(file.getFileName()));
         move(List.of());
         disk.rename(start, file);

@@ -48,6 +48,11 @@ final class LeaderEpochs {
         return epochs.length == 0 ? OptionalInt.empty() : OptionalInt.of(epochs[epochs.length - 1]);
     }
 
+    /** As {@link #assign}, unless this epoch or a later one is known. */
+    LeaderEpochs assignIfNewer(int epoch, long start) {
+        return epoch > latest().orElse(-1) ? assign(epoch, start) : this;
+    }
+
     /**
      * With records of an epoch from this offset on. What contradicts that goes: higher epochs, and those that start there or later, as of a
      * leader that was superseded before it wrote anything. An epoch known already keeps its start.

@@ -21,7 +21,8 @@ final class LogClosing {
     private static void force(LogState log) throws IOException {
         log.segments.active().flushIndexes();
         // A repair believes the snapshot behind a hole, and the producers may have been rebuilt without its batches.
-        if (log.view().holes().stream().noneMatch(hole -> hole.damage() == null && hole.to() == log.endOffset)) {
+        if (log.view().holes().stream()
+                .noneMatch(hole -> hole instanceof Hole.MissingRange && hole.to() == log.endOffset)) {
             log.replay.writeSnapshot(log.producers, log.endOffset);
         }
         log.flush.namesChanged();

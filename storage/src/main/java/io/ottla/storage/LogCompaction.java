@@ -197,7 +197,7 @@ public final class LogCompaction {
                     || awaitsMarker
                     || segment.abortedTransactions().stream().anyMatch(one -> one.firstOffset() < end)) {
                 TransactionIndexCheck check = new TransactionIndexCheck(replay, view, segment, from, pace);
-                if (!SegmentCheck.visitAll(view, index, pace, check) || check.isInconclusive() || check.isWrong()) {
+                if (!SegmentSurvey.visitAll(view, index, pace, check) || check.isInconclusive() || check.isWrong()) {
                     throw view.isOutdated() || segment.segment().log().isGone()
                             ? new SegmentGoneException(segment.baseOffset())
                             : new StorageException(segment.segment().aborted().path()

@@ -4,7 +4,9 @@ import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.PageCache;
+import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
@@ -14,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * The resources shared by all logs of a directory.
  *
  * @param disk the disk
+ * @param names whether the logs' own files get lasting names
  * @param root the log directory
  * @param handles the open files
  * @param options the directory's settings
@@ -25,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public record LogContext(
         Disk disk,
+        LastingNames names,
         Path root,
         FileHandles handles,
         LogDirectoryOptions options,
@@ -43,6 +47,7 @@ public record LogContext(
         WriteAheadReplay.run(disk, root, checkpoints);
         return new LogContext(
                 disk,
+                disk instanceof WatchedDisk watched ? watched.names() : new LastingNames(),
                 root,
                 new FileHandles(disk, options.maxOpenFiles(), PageCache.ofThisMachine()),
                 options,

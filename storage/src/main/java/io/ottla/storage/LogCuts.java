@@ -78,7 +78,7 @@ public final class LogCuts {
 
     /** Comes before a follower appends batches with these gaps. It waits for the disk if they reach further than the earlier ones. */
     public void noteGaps(CopiedGaps gaps) {
-        if (gaps.replacedBelow() > Math.max(log.endOffset, log.gaps().replacedBelow())) {
+        if (gaps.replacedBelow() > Math.max(log.endOffset, log.notes.gaps().replacedBelow())) {
             log.setGaps(log.view().openGaps().map(open -> open.and(gaps)).orElse(gaps));
             log.publish();
         }
@@ -135,7 +135,7 @@ public final class LogCuts {
         // A damaged file is set aside as a whole, which reads nothing of it.
         return view.holes().stream()
                 .findFirst()
-                .map(hole -> hole.damage() == null ? hole.from() : hole.damage().segment())
+                .map(hole -> hole instanceof Hole.DamagedBytes bytes ? bytes.segment() : hole.from())
                 .map(first ->
                         config.isCompacted() ? view.localStartOffset() : Math.max(first, view.localStartOffset()));
     }

@@ -36,11 +36,18 @@ final class LogFlush {
     private final List<FlushTicket> handedOut = new ArrayList<>();
     private final WriteBehind writeBehind = new WriteBehind();
 
-    LogFlush(LogContext context, Path directory, Path epochFile, long flushedOffset, long unforcedBase, long nowMs) {
+    LogFlush(
+            LogContext context,
+            Path directory,
+            Path epochFile,
+            LogNotes notes,
+            long flushedOffset,
+            long unforcedBase,
+            long nowMs) {
         this.context = context;
         this.directory = directory;
         this.epochFile = epochFile;
-        this.cut = new UnforcedCut(context.disk(), directory);
+        this.cut = new UnforcedCut(notes);
         this.writeAhead = new LogWriteAhead(context, directory);
         this.flushedOffset = flushedOffset;
         this.unforcedBase = unforcedBase;

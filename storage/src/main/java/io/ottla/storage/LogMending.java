@@ -1,67 +1,63 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.ProducerStates;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 /** Carries out a {@link LogMend}. After a crash at any point the log has the same hole or a smaller one. Used by the log's single writer. */
 final class LogMending {
     private final LogState log;
     private final LogWriter writer;
     private final Disk disk;
+    private final long nowMs;
 
-    LogMending(LogState log, LogWriter writer) {
+    /**
+     * A forced segment whose files end in {@code suffix} fills a hole between segments, except for the {@code rest}.
+     *
+     * @param producers as they are behind the segment
+     * @param outdatesIndexes whether the later segments were indexed without its transactions
+     */
+    record Refill(
+            Hole hole,
+            Segment segment,
+            String suffix,
+            List<Hole> rest,
+            ProducerStates producers,
+            boolean outdatesIndexes) {}
+
+    LogMending(LogState log, LogWriter writer, long nowMs) {
         this.log = log;
         this.writer = writer;
         this.disk = log.context.disk();
+        this.nowMs = nowMs;
     }
 
-    /** Returns false, and has done nothing, if the log is not what the mend was made for. */
-    boolean apply(LogMend mend, long nowMs) throws IOException {
-        if (!mend.view.isCurrent(log.truncations)) {
-            return false;
-        }
-        if (mend instanceof LogMend.Checked checked) {
-            return note(checked, nowMs);
-        } else if (mend instanceof LogMend.Seal seal) {
-            return seal(seal.segment.segment(), nowMs);
-        } else if (mend instanceof LogMend.Reindex reindex) {
-            return reindex(reindex.segment.segment(), reindex.suffix);
-        } else if (mend instanceof LogMend.Epochs epochs) {
-            log.writeEpochs(epochs.ofBatches.correct(log.epochs()));
-            log.publish();
-            return true;
-        } else if (mend instanceof LogMend.BatchEpoch batch) {
-            return restoreEpoch(batch);
-        } else if (mend instanceof LogMend.EpochFile) {
-            return log.restoreEpochFile();
-        }
-        return mend instanceof LogMend.Patch patch ? patch(patch) : refill((LogMend.Refill) mend);
-    }
-
-    private boolean note(LogMend.Checked checked, long nowMs) throws IOException {
-        Segment segment = log.segments.get(log.segments.floorIndex(checked.segment.baseOffset()));
-        if (segment != checked.segment.segment() || !segment.holes().equals(checked.segment.holes())) {
+    /** The segment has these holes, and no others. */
+    boolean noteHoles(SegmentView checked, List<DamagedBytes> holes) throws IOException {
+        Segment segment = log.segments.get(log.segments.floorIndex(checked.baseOffset()));
+        if (segment != checked.segment() || !segment.holes().equals(checked.holes())) {
             return false;
         }
         if (segment == log.segments.active()) {
             // Recovery cuts the last segment at its first damage, and new records must not lie behind that.
             new LogRetention(log, writer).tryRoll(nowMs);
         }
-        log.sealed.replace(segment.holes(), checked.holes, log.segments);
+        log.sealed.replace(segment.holes(), holes, log.segments);
         log.replayedOverHole &= !log.sealed.holesFrom(log.startOffset).isEmpty();
         log.publish();
         return true;
     }
 
-    private boolean seal(Segment segment, long nowMs) throws IOException {
+    /** Seals the segment, so that its indexes can be replaced. */
+    boolean seal(Segment segment) throws IOException {
         if (segment == log.segments.active() && segment.size() > 0) {
             writer.roll(nowMs);
             log.publish();
@@ -69,8 +65,15 @@ final class LogMending {
         return segment != log.segments.active();
     }
 
-    /** Readers of older views find the segment gone, and read again. */
-    private boolean reindex(Segment segment, String suffix) throws IOException {
+    /** Makes the leader epochs those that the batches carry. */
+    boolean correctEpochs(EpochRuns ofBatches) throws IOException {
+        log.writeEpochs(ofBatches.correct(log.epochs()));
+        log.publish();
+        return true;
+    }
+
+    /** Forced indexes whose files end in {@code suffix} replace those of a sealed segment. Readers of older views find it gone, and read again. */
+    boolean reindex(Segment segment, String suffix) throws IOException {
         long base = segment.baseOffset();
         int index = log.segments.floorIndex(base);
         if (log.segments.get(index) != segment || !log.view().holes().isEmpty()) {
@@ -90,11 +93,10 @@ final class LogMending {
         return true;
     }
 
-    /** Nobody reads these bytes until a check has found them intact. */
-    private boolean patch(LogMend.Patch patch) throws IOException {
-        Segment segment = log.segments.get(log.segments.floorIndex(
-                Objects.requireNonNull(patch.hole.damage()).segment()));
-        if (!segment.holes().contains(patch.hole)) {
+    /** Writes another replica's batches into a hole. Nobody reads these bytes until a check has found them intact. */
+    boolean patch(DamagedBytes hole, int position, ByteBuffer batches) throws IOException {
+        Segment segment = log.segments.get(log.segments.floorIndex(hole.segment()));
+        if (!segment.holes().contains(hole)) {
             return false;
         }
         if (!disk.exists(segment.log().path())) {
@@ -102,19 +104,16 @@ final class LogMending {
             disk.open(segment.log().path(), Disk.Mode.CREATE).close();
             log.flush.namesChanged();
         }
-        overwrite(segment, patch.batches.duplicate(), patch.position);
+        overwrite(segment, batches.duplicate(), position);
         return true;
     }
 
-    private boolean restoreEpoch(LogMend.BatchEpoch batch) throws IOException {
-        Segment segment = log.segments.get(log.segments.floorIndex(batch.segment.baseOffset()));
-        if (segment != batch.segment.segment()) {
+    /** Gives the batch at this position its leader epoch back. */
+    boolean restoreEpoch(Segment segment, int position, int epoch) throws IOException {
+        if (segment != log.segments.get(log.segments.floorIndex(segment.baseOffset()))) {
             return false;
         }
-        overwrite(
-                segment,
-                ByteBuffer.allocate(Integer.BYTES).putInt(0, batch.epoch),
-                batch.position + BatchHeader.LENGTH_OVERHEAD);
+        overwrite(segment, ByteBuffer.allocate(Integer.BYTES).putInt(0, epoch), position + BatchHeader.LENGTH_OVERHEAD);
         return true;
     }
 
@@ -137,45 +136,47 @@ final class LogMending {
         disk.syncDirectory(log.directory);
     }
 
-    private boolean refill(LogMend.Refill refill) throws IOException {
-        if (!log.view().holes().contains(refill.hole)) {
+    boolean refill(Refill refill) throws IOException {
+        if (!log.view().holes().contains(refill.hole())) {
             return false;
         }
-        log.flush.writeAhead().replacingBelow(refill.hole.to());
-        if (refill.outdatesIndexes) {
-            deleteIndexesFrom(refill.hole.to());
+        log.flush.writeAhead().replacingBelow(refill.hole().to());
+        if (refill.outdatesIndexes()) {
+            deleteIndexesFrom(refill.hole().to());
         }
-        long base = refill.segment.baseOffset();
+        long base = refill.segment().baseOffset();
         int before = base < log.segments.firstOffset() ? -1 : log.segments.floorIndex(base);
-        boolean replacesStump = before >= 0 && log.segments.get(before).baseOffset() == base;
-        if (replacesStump) {
+        boolean replacesEmpty = before >= 0 && log.segments.get(before).baseOffset() == base;
+        if (replacesEmpty) {
             CompactedSegment.delete(disk, log.directory, base, "");
         } else if (before >= 0) {
-            log.segments.get(before).cutStump(base);
+            log.segments.get(before).cutPartialBatch(base);
             SegmentFiles.force(disk, log.directory, log.segments.get(before).baseOffset(), "");
         }
-        rename(base, refill.suffix);
-        Segment filled = Segment.found(log.context, log.directory, base, refill.segment.writtenMs());
-        if (replacesStump) {
+        rename(base, refill.suffix());
+        Segment filled =
+                Segment.found(log.context, log.directory, base, refill.segment().writtenMs());
+        if (replacesEmpty) {
             log.segments.get(before).markGone();
         }
-        log.segments.replace(replacesStump ? before : before + 1, replacesStump ? 1 : 0, filled);
-        log.sealed.replace(List.of(refill.hole), refill.rest, log.segments);
+        log.segments.replace(replacesEmpty ? before : before + 1, replacesEmpty ? 1 : 0, filled);
+        log.sealed.replace(List.of(refill.hole()), refill.rest(), log.segments);
         log.flush.namesChanged();
-        if (refill.outdatesIndexes) {
+        if (refill.outdatesIndexes()) {
             disk.syncDirectory(log.directory);
             // No reader may see the new records beside the old transaction indexes.
             throw new StorageException(log.directory + ": a repair has brought transactions back;"
-                    + " opening the log again to index those from offset " + refill.hole.to());
+                    + " opening the log again to index those from offset "
+                    + refill.hole().to());
         }
-        if (refill.rest.isEmpty() && !log.replay.hasSnapshot(refill.hole.to())) {
+        if (refill.rest().isEmpty() && !log.replay.hasSnapshot(refill.hole().to())) {
             // They were rebuilt without the hole's batches.
             log.producers = log.replay.load(log.segments, log.endOffset);
         }
         log.publish();
-        if (!refill.rest.isEmpty()) {
+        if (!refill.rest().isEmpty()) {
             // Without it, the repair of the rest would read all new segments again.
-            log.replay.writeSnapshot(refill.producers, refill.rest.get(0).from());
+            log.replay.writeSnapshot(refill.producers(), refill.rest().get(0).from());
         }
         return true;
     }

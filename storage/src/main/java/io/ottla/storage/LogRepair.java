@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.Disk;
@@ -69,18 +70,20 @@ public final class LogRepair {
         SegmentView segment = view.segment(index);
         try {
             IndexRepair indexes = new IndexRepair(log, view, index, owner, pace);
-            List<Hole> found = findHoles(segment, view.endOfRecords(index), indexes);
+            List<DamagedBytes> found = findHoles(segment, view.endOfRecords(index), indexes);
             if (found.isEmpty() && view.holes().isEmpty()) {
                 if (indexes.seal()) {
                     return check(segment.baseOffset());
                 }
                 indexFaults.addAll(indexes.rebuild());
             }
-            boolean holds = found.equals(segment.holes()) || owner.mend(new LogMend.Checked(view, segment, found));
+            boolean holds = found.equals(segment.holes())
+                    || owner.mend(new LogMend(view, !found.isEmpty(), writer -> writer.noteHoles(segment, found)));
             // A cut or a deletion during the check looks like damage.
             return holds || (!view.isOutdated() && !segment.segment().log().isGone())
                     ? found.stream()
                             .filter(hole -> hole.to() > view.logStartOffset())
+                            .map(Hole.class::cast)
                             .toList()
                     : List.of();
         } catch (SegmentGoneException deletedMeanwhile) {
@@ -118,12 +121,13 @@ public final class LogRepair {
         return ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
     }
 
-    private List<Hole> findHoles(SegmentView segment, long endOffset, SegmentCheck.Visitor visitor) throws IOException {
+    private List<DamagedBytes> findHoles(SegmentView segment, long endOffset, SegmentSurvey.Visitor visitor)
+            throws IOException {
         if (segment.size() == 0 || endOffset == segment.baseOffset()) {
             return List.of();
         }
-        List<Hole> whole = List.of(
-                new Hole(segment.baseOffset(), endOffset, new Hole.Damage(segment.baseOffset(), 0, segment.size())));
+        List<DamagedBytes> whole =
+                List.of(new DamagedBytes(segment.baseOffset(), endOffset, segment.baseOffset(), 0, segment.size()));
         OpenFile file;
         try {
             file = segment.acquire();
@@ -136,7 +140,7 @@ public final class LogRepair {
         try {
             // A deleted file can be read for as long as it is open.
             return log.context.disk().exists(segment.segment().log().path())
-                    ? new SegmentCheck(segment, file.channel(), endOffset, pace, visitor).findHoles()
+                    ? new SegmentSurvey(segment, file.channel(), endOffset, pace).findHoles(visitor)
                     : whole;
         } finally {
             file.release();
@@ -145,9 +149,8 @@ public final class LogRepair {
 
     /** Copies as much of a hole as these replicas have. Not for a compacted log: a tombstone that it lacks may be gone from the others. */
     public Outcome fill(Hole hole, List<Source> sources) {
-        Hole.Damage damage = hole.damage();
         try {
-            return damage == null ? refill(hole, sources) : patch(hole, damage, sources);
+            return hole instanceof DamagedBytes bytes ? patch(bytes, sources) : refill(hole, sources);
         } catch (SegmentGoneException deletedMeanwhile) {
             return Outcome.NOT_YET;
         } catch (IOException failure) {
@@ -181,32 +184,32 @@ public final class LogRepair {
         return OptionalLong.empty();
     }
 
-    private Outcome patch(Hole hole, Hole.Damage damage, List<Source> sources) throws IOException {
+    private Outcome patch(DamagedBytes hole, List<Source> sources) throws IOException {
         LogView view = log.view();
         if (hole.from() < view.localStartOffset()) {
             // The others do not serve the deleted records, so the positions of the rest are unknown.
             return Outcome.NEEDS_COPY;
         }
-        SegmentView segment = view.segment(view.floorIndex(damage.segment()));
+        SegmentView segment = view.segment(view.floorIndex(hole.segment()));
         HoleCopy copy = new HoleCopy(view, hole.from(), hole.to(), false, sources, pace);
-        // The repair of the missing rest cuts the stump off.
-        boolean mayLeaveStump =
-                damage.end() == segment.size() && hole.to() < view.nextOffset(view.floorIndex(damage.segment()));
-        int position = damage.start();
+        // The repair of the missing rest cuts the partial batch off.
+        boolean mayLeavePartialBatch =
+                hole.end() == segment.size() && hole.to() < view.nextOffset(view.floorIndex(hole.segment()));
+        int position = hole.start();
         for (ByteBuffer batches = copy.read(); batches.hasRemaining(); batches = copy.read()) {
-            int left = damage.end() - position - batches.remaining();
-            if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && !mayLeaveStump)) {
+            int left = hole.end() - position - batches.remaining();
+            if (left < 0 || (left > 0 && copy.nextOffset() == hole.to() && !mayLeavePartialBatch)) {
                 return Outcome.NEEDS_COPY;
             }
             if (copy.hasTransactions() && log.replayedOverHole) {
                 return Outcome.NEEDS_COPY;
             }
-            if (!owner.mend(new LogMend.Patch(view, hole, position, batches))) {
+            if (!owner.mend(patch(view, hole, position, batches))) {
                 return Outcome.NOT_YET;
             }
             position += batches.remaining();
         }
-        if (position > damage.start()) {
+        if (position > hole.start()) {
             force(segment);
             check(hole.from());
         }
@@ -214,6 +217,10 @@ public final class LogRepair {
             return copy.differs() ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
         }
         return log.view().holes().contains(hole) ? Outcome.NEEDS_COPY : Outcome.FILLED;
+    }
+
+    private static LogMend patch(LogView view, DamagedBytes hole, int position, ByteBuffer batches) {
+        return new LogMend(view, writer -> writer.patch(hole, position, batches));
     }
 
     private static void force(SegmentView segment) {
@@ -243,7 +250,7 @@ public final class LogRepair {
         }
         long base = BatchHeader.baseOffset(first, 0);
         String suffix = nextSuffix();
-        Optional<LogMend.Refill> refill;
+        Optional<LogMending.Refill> refill;
         boolean contradictsIndexes;
         try {
             int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
@@ -254,13 +261,13 @@ public final class LogRepair {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             throw failure;
         }
-        if (refill.isEmpty() || !owner.mend(refill.get())) {
+        if (refill.isEmpty() || !owner.mend(new LogMend(view, writer -> writer.refill(refill.get())))) {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             return contradictsIndexes ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
         }
-        return refill.get().rest.isEmpty()
+        return refill.get().rest().isEmpty()
                 ? Outcome.FILLED
-                : refill(refill.get().rest.get(0), sources);
+                : refill(refill.get().rest().get(0), sources);
     }
 
     /** The new segment's transaction index needs all batches before it, or a snapshot that was written while the log had them. */
@@ -273,7 +280,7 @@ public final class LogRepair {
         long base = view.segment(view.floorIndex(hole.from())).baseOffset();
         return !log.replayedOverHole
                 && earlier.to() <= base
-                && (earlier.damage() != null || log.replay.hasSnapshot(earlier.to()))
+                && (earlier instanceof DamagedBytes || log.replay.hasSnapshot(earlier.to()))
                 && log.replay.restore(base).isPresent();
     }
 
@@ -297,8 +304,8 @@ public final class LogRepair {
     }
 
     /** Makes the indexes of a new file, and forces all. Empty if the log has changed. */
-    private Optional<LogMend.Refill> index(LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy)
-            throws IOException {
+    private Optional<LogMending.Refill> index(
+            LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy) throws IOException {
         long end = copy.nextOffset();
         ProducerStates producers = new ProducerStates(log.context.options().maxProducersPerLog());
         if (base >= view.segment(0).baseOffset()
@@ -313,17 +320,14 @@ public final class LogRepair {
                 Map.of(SegmentFiles.LOG, (long) bytes),
                 view.segment(view.floorIndex(hole.to())).segment().createdMs());
         try {
-            if (!new SegmentRecovery(log.config, view.epochs(), producers)
-                    .recover(segment, base, end, (whole, position, offset) -> {})) {
-                return Optional.empty();
-            }
+            new SegmentIndexer(log.config, view.epochs(), 0).index(segment, producers);
+            segment.flushIndexes();
             SegmentFiles.force(log.context.disk(), log.directory, base, suffix);
         } finally {
             segment.markGone();
         }
         long undecided = producers.firstUnstableOffset(Long.MAX_VALUE).orElse(end);
-        List<Hole> rest = end < hole.to() ? List.of(new Hole(end, hole.to(), undecided)) : List.of();
-        return Optional.of(
-                new LogMend.Refill(view, hole, segment, suffix, rest, producers, outdatesIndexes(hole, copy)));
+        List<Hole> rest = end < hole.to() ? List.of(new Hole.MissingRange(end, hole.to(), undecided)) : List.of();
+        return Optional.of(new LogMending.Refill(hole, segment, suffix, rest, producers, outdatesIndexes(hole, copy)));
     }
 }

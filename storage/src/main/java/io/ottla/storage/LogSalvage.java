@@ -1,10 +1,13 @@
 package io.ottla.storage;
 
-import io.ottla.storage.LogSurvey.Part;
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.LostMarker.Outcome;
-import io.ottla.storage.SealedSegmentsFile.Content;
-import io.ottla.storage.SealedSegmentsFile.Covered;
+import io.ottla.storage.SegmentNotes.Covered;
 import io.ottla.storage.producer.ProducerStates;
+import io.ottla.storage.recovery.Range;
+import io.ottla.storage.recovery.RecoveryCase;
+import io.ottla.storage.recovery.RecoveryPlan;
+import io.ottla.storage.recovery.Trust;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -26,9 +29,9 @@ public final class LogSalvage {
     private final Path directory;
     private final Map<Long, Outcome> stated;
     private final SegmentInventory files;
-    private final Optional<Content> noted;
+    private final LogNotes notes;
     private final LeaderEpochs epochs;
-    private final List<Part> parts = new ArrayList<>();
+    private final List<SurveyedSegment> parts = new ArrayList<>();
     private final Map<Hole, HoleFilling> fillings = new LinkedHashMap<>();
     private final Map<Long, ByteBuffer> correctedSnapshots = new LinkedHashMap<>();
     private long lastTimestampMs = -1;
@@ -43,7 +46,7 @@ public final class LogSalvage {
         this.directory = context.root().resolve(PartitionFolder.name(partition));
         this.stated = stated;
         this.files = SegmentInventory.list(context, directory);
-        this.noted = new SealedSegmentsFile(context.disk(), directory).read();
+        this.notes = new LogNotes(context, directory);
         this.epochs = new LeaderEpochFile(context.disk(), directory).read().orElse(LeaderEpochs.EMPTY);
     }
 
@@ -66,19 +69,31 @@ public final class LogSalvage {
         if (segments.isEmpty()) {
             throw new IllegalArgumentException(directory + " has no segment");
         }
-        long first = segments.get(0).baseOffset();
-        long start = Math.max(
-                noted.map(Content::start).orElse(first), context.checkpoints().logStart(partition));
-        if (start < first) {
-            Segment lost = new Segment(context.handles(), directory, start, "", Map.of(), 0);
-            parts.add(new Part(lost, first, List.of(new Hole(start, first, new Hole.Damage(start, 0, 0)))));
+        SegmentList all = new SegmentList(segments);
+        // Only flushed holes are given up, so the plan is that of a clean shutdown.
+        Trust trust = Trust.of(true, context.checkpoints().logStart(partition), 0, 0, 0, 0);
+        LogSurvey survey = new LogSurvey(notes.segments(), trust, all.firstOffset(), Integer.MAX_VALUE);
+        for (int index = 0; index < all.size(); index++) {
+            survey.read(all.get(index), all.nextOffset(index, Range.OPEN_END));
+        }
+        List<DamagedBytes> holes = RecoveryPlan.of(survey.ranges(), trust).ranges(RecoveryCase.Result.HOLE).stream()
+                .map(DamagedBytes::of)
+                .toList();
+        if (!holes.isEmpty() && holes.get(0).from() < all.firstOffset()) {
+            Segment lost =
+                    new Segment(context.handles(), directory, holes.get(0).from(), "", Map.of(), 0);
+            parts.add(new SurveyedSegment(lost, all.firstOffset(), holes.subList(0, 1)));
             // Retention by time would wait for a segment without a timestamp.
             lastTimestampMs = 0;
         }
-        parts.addAll(LogSurvey.of(segments, noted));
+        for (int index = 0; index < all.size(); index++) {
+            long base = all.get(index).baseOffset();
+            List<DamagedBytes> own =
+                    holes.stream().filter(hole -> hole.segment() == base).toList();
+            parts.add(new SurveyedSegment(all.get(index), all.nextOffset(index, Range.OPEN_END), own));
+        }
         long flushedTo = clean ? Long.MAX_VALUE : context.checkpoints().recoveryPoint(partition);
-        if (files.hasSwap()
-                || parts.stream().flatMap(part -> part.holes().stream()).anyMatch(hole -> hole.to() > flushedTo)) {
+        if (files.hasSwap() || holes.stream().anyMatch(hole -> hole.to() > flushedTo)) {
             throw new IllegalArgumentException(
                     directory + " has not been recovered since a crash; start the node, and stop it again");
         }
@@ -86,8 +101,8 @@ public final class LogSalvage {
 
     private void decide() throws IOException {
         ProducerStates state = new ProducerStates(context.options().maxProducersPerLog());
-        List<Covered> covered = noted.map(Content::covered).orElse(List.of());
-        for (Part part : parts) {
+        List<Covered> covered = notes.segments().map(SegmentNotes::covered).orElse(List.of());
+        for (SurveyedSegment part : parts) {
             long base = part.segment().baseOffset();
             ProducerStates stored =
                     HoleEvidence.snapshot(context.disk(), directory, base).orElse(state);
@@ -121,7 +136,8 @@ public final class LogSalvage {
         }
     }
 
-    private void fill(Part part, Hole hole, ProducerStates producers, List<Covered> covered) throws IOException {
+    private void fill(SurveyedSegment part, DamagedBytes hole, ProducerStates producers, List<Covered> covered)
+            throws IOException {
         int before = lastEpoch;
         HoleFilling filling = new HoleFilling(
                 hole, lastTimestampMs, offset -> epochs.epochOf(offset).orElse(before));
@@ -165,12 +181,12 @@ public final class LogSalvage {
             throw new IllegalArgumentException(
                     "the outcome is unknown of the transactions that begin at " + undecided());
         }
-        List<Part> damaged =
+        List<SurveyedSegment> damaged =
                 parts.stream().filter(part -> !part.holes().isEmpty()).toList();
         SalvagedSegments salvaged = new SalvagedSegments(context.disk(), directory, damaged, fillings);
         Optional<Path> stray = salvaged.keepDamage(
                 context.root().resolve(PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs))));
-        salvaged.replace(noted, correctedSnapshots);
+        salvaged.replace(notes, correctedSnapshots);
         return stray;
     }
 }

@@ -117,7 +117,7 @@ public final class LogSlice {
     /** As {@link #readAhead}, of a segment whose records end at this offset. Returns whether the batches are intact. */
     boolean checkAhead(long endOffset) throws IOException {
         FileChannel channel = Objects.requireNonNull(file).channel();
-        boolean intact = new SegmentCheck(segment, channel, endOffset, bytes -> {}).isIntact((int) position, length);
+        boolean intact = new SegmentSurvey(segment, channel, endOffset, bytes -> {}).isIntact((int) position, length);
         if (intact) {
             segment.segment().pageCache().read(position, position + length);
         }

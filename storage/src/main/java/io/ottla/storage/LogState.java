@@ -21,6 +21,7 @@ final class LogState {
     final Path directory;
     final ProducerReplay replay;
     final SegmentList segments;
+    final LogNotes notes;
     final SealedSegments sealed;
     final LogFlush flush;
     final Truncations truncations = new Truncations();
@@ -44,17 +45,10 @@ final class LogState {
     private LeaderEpochs epochs;
     private TieredView.@Nullable Link tier;
     private boolean epochsUnwritten;
-    private CopiedGaps gaps = CopiedGaps.NONE;
     private long replacements;
     private volatile LogView view;
 
-    private LogState(
-            LogContext context,
-            LogOpening opening,
-            LogConfig config,
-            LoadedLog loaded,
-            SealedSegments sealed,
-            long nowMs) {
+    private LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs) {
         this.context = context;
         this.partition = opening.partition();
         this.directory = opening.directory();
@@ -62,7 +56,9 @@ final class LogState {
         this.epochFile = new LeaderEpochFile(context.disk(), directory);
         this.config = config;
         this.segments = loaded.segments();
-        this.sealed = sealed;
+        this.notes = loaded.notes();
+        this.sealed = loaded.sealed();
+        this.epochsUnwritten = !loaded.areEpochsStored();
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
         this.producerMemory = context.options().producerMemory().new Account(partition);
@@ -76,6 +72,7 @@ final class LogState {
                 context,
                 directory,
                 epochFile.path(),
+                notes,
                 flushed,
                 segments.get(segments.floorIndex(flushed)).baseOffset(),
                 nowMs);
@@ -84,18 +81,12 @@ final class LogState {
 
     /** Loads a log, and brings its checkpoints in line with what was found. */
     static LogState open(LogContext context, LogOpening opening, LogConfig config, long nowMs) throws IOException {
-        LogLoader loader = new LogLoader(context, opening, config, nowMs);
-        LoadedLog loaded = loader.load(opening.recoveryPoint(), opening.startOffset(), opening.clean());
-        LogState log = new LogState(context, opening, config, loaded, loader.sealed(), nowMs);
-        log.gaps = CopiedGaps.read(context.disk(), log.directory);
+        LoadedLog loaded = new LogLoader(context, opening, config, nowMs).load();
+        LogState log = new LogState(context, opening, config, loaded, nowMs);
         if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
             // What was written before the crash may never have been forced.
             log.flush.namesChanged();
             log.flush.epochsChanged();
-            log.flush.cut().recover();
-        }
-        if (!loader.isCheckpointed(loaded)) {
-            log.epochsNotWritten();
         }
         log.tryWriteEpochs();
         log.endCompactedTransactions();
@@ -143,6 +134,7 @@ final class LogState {
      */
     void advanceStart(long offset) {
         startOffset = Math.max(startOffset, offset);
+        sealed.forgetHolesBelow(startOffset);
         epochs = epochs.truncateFromStart(logStart());
     }
 
@@ -222,21 +214,11 @@ final class LogState {
         return changed;
     }
 
-    /** Says that the checkpoint does not hold the epochs in force. */
-    void epochsNotWritten() {
-        epochsUnwritten = true;
-    }
-
-    CopiedGaps gaps() {
-        return gaps;
-    }
-
     /** Stores the gaps, and puts them in force unless the disk is full. */
     void setGaps(CopiedGaps next) {
         try {
-            if (!next.equals(gaps)) {
-                next.write(context.disk(), directory);
-                gaps = next;
+            if (!next.equals(notes.gaps())) {
+                notes.setGaps(next);
             }
         } catch (IOException failure) {
             failUnlessOutOfSpace("noting the copied gaps", failure);
@@ -285,6 +267,6 @@ final class LogState {
                 truncations,
                 tier,
                 sealed.holesFrom(startOffset),
-                gaps);
+                notes.gaps());
     }
 }

@@ -1,92 +1,211 @@
 package io.ottla.storage;
 
-import io.ottla.storage.SealedSegmentsFile.Content;
-import io.ottla.storage.SealedSegmentsFile.Whole;
+import static io.ottla.storage.recovery.Range.OPEN_END;
+
+import io.ottla.storage.Hole.DamagedBytes;
+import io.ottla.storage.SegmentNotes.Whole;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.recovery.Range;
+import io.ottla.storage.recovery.Range.Finding;
+import io.ottla.storage.recovery.Range.Note;
+import io.ottla.storage.recovery.Trust;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Reads all of a log that is not open, and finds its holes. It changes nothing. One thread. */
+/**
+ * Divides a log that is not open into {@link Range ranges}. It changes no file. The caller hands it the segments in order: it trusts the
+ * first ones, and reads the others whole with a {@link SegmentSurvey}. One thread.
+ */
 final class LogSurvey {
-    private LogSurvey() {}
+    private static final Logger LOG = LoggerFactory.getLogger(LogSurvey.class);
+    private static final long BYTES_BETWEEN_PROGRESS_LINES = 1L << 30;
 
-    /**
-     * A segment and its holes. Offsets that are missing behind its last batch are a hole of no bytes.
-     *
-     * @param endOffset where the next segment begins; the largest long for the last one
-     */
-    record Part(Segment segment, long endOffset, List<Hole> holes) {
-        /** Shows the visitor the intact batches from this position on, and the holes between them. */
-        void walk(int position, SegmentCheck.Visitor batches, HoleVisitor between) throws IOException {
-            int at = position;
-            for (Hole hole : holes) {
-                Hole.Damage damage = Objects.requireNonNull(hole.damage());
-                if (damage.start() >= position) {
-                    read(at, damage.start(), batches);
-                    between.visit(hole);
-                    at = damage.end();
+    private final SegmentNotes notes;
+    private final boolean hasNotes;
+    private final Trust trust;
+    private final int knownEpoch;
+    private final Map<Long, Integer> notedSizes = new HashMap<>();
+    private final List<Range> ranges = new ArrayList<>();
+    private final Map<Long, IOException> readFailures = new HashMap<>();
+    private long bytesSinceProgressLine;
+    private boolean overlaps;
+
+    // Where the next range begins.
+    private long segment;
+    private int position;
+    private long offset;
+
+    // The intact batches that follow that place, and the last of them.
+    private int runEnd;
+    private long runEndOffset;
+    private int lastStart;
+    private long lastFrom;
+    private int lastEpoch = -1;
+    private boolean isLastDoubtful;
+
+    /** {@code knownEpoch} is the newest leader epoch of an intact checkpoint; the largest int without one. */
+    LogSurvey(Optional<SegmentNotes> stored, Trust trust, long firstOffset, int knownEpoch) {
+        this.notes = stored.orElse(SegmentNotes.startingAt(firstOffset));
+        this.hasNotes = stored.isPresent();
+        this.trust = trust;
+        this.knownEpoch = knownEpoch;
+        notes.whole().forEach(one -> notedSizes.put(one.baseOffset(), one.bytes()));
+        segment = Math.max(notes.start(), trust.logStart());
+        offset = segment;
+        if (offset < firstOffset) {
+            add(Finding.MISSING_START, 0, firstOffset);
+        }
+    }
+
+    List<Range> ranges() {
+        return ranges;
+    }
+
+    /** Why bytes of this segment could not be read. */
+    Optional<IOException> readFailure(long baseOffset) {
+        return Optional.ofNullable(readFailures.get(baseOffset));
+    }
+
+    /** Whether a sealed file is larger than noted, as one from before a compaction is. After a crash that proves nothing. */
+    boolean hasGrown(Segment file) {
+        return file.size() > notedSizes.getOrDefault(file.baseOffset(), Integer.MAX_VALUE);
+    }
+
+    /** Takes none of the file's records, because they may have been deleted since. */
+    void reject(Segment file, long next) {
+        if (begin(file, next)) {
+            add(Finding.UNUSABLE, file.size(), next);
+        }
+    }
+
+    /** Reads nothing of a segment that has its noted size, and only the last batches of any other. */
+    void trust(Segment file, long next) throws IOException {
+        begin(file, next);
+        if (notes.whole().contains(new Whole(segment, file.size(), next))) {
+            for (DamagedBytes hole : notes.damaged()) {
+                if (hole.segment() == segment) {
+                    add(Finding.INTACT, hole.start(), hole.from());
+                    add(Finding.KNOWN_DAMAGE, hole.end(), hole.to());
                 }
             }
-            read(at, segment.size(), batches);
+            add(Finding.INTACT, file.size(), next);
+            return;
         }
+        SegmentView.Tail tail = file.view().tail();
+        file.evict();
+        add(Finding.INTACT, tail.position(), Math.min(tail.endOffset(), next));
+        if (offset < next) {
+            add(tail.intact() ? Finding.MISSING : Finding.KNOWN_DAMAGE, file.size(), next);
+        }
+    }
 
-        private void read(int start, int end, SegmentCheck.Visitor batches) throws IOException {
-            if (start == end) {
+    /** Takes the last segment as intact up to this offset. */
+    void trustLast(Segment file, long endOffset) {
+        begin(file, OPEN_END);
+        add(Finding.INTACT, file.size(), endOffset);
+    }
+
+    /** Reads every batch. {@code next} is where the next segment begins, or {@link Range#OPEN_END}. */
+    void read(Segment file, long next) throws IOException {
+        if (!begin(file, next)) {
+            return;
+        }
+        int before = ranges.size();
+        OpenFile open = file.log().acquire();
+        try {
+            SegmentSurvey survey = new SegmentSurvey(file.view(), open.channel(), next, bytes -> {});
+            survey.findHoles(batch -> visit(batch, survey, next));
+            if (runEnd < file.size() && next != OPEN_END && survey.hasBatchAt(runEnd, runEndOffset)) {
+                // A power failure has undone a truncation, and kept the segment that was begun behind it.
+                ranges.subList(before, ranges.size()).clear();
+                read(file, OPEN_END);
+                overlaps = true;
                 return;
             }
-            OpenFile file = segment.log().acquire();
-            try {
-                BatchCursor cursor = new BatchCursor(file.channel(), start, end, BatchCursor.SCAN_WINDOW);
-                while (cursor.next() && cursor.crcMatches()) {
-                    batches.visit(cursor);
-                }
-            } finally {
-                file.release();
+            endRun(next);
+            if (position < file.size()) {
+                addDamage(survey, Finding.DAMAGED_END, file.size(), next);
+            } else if (offset < next && next != OPEN_END) {
+                add(Finding.MISSING, position, next);
+            }
+        } finally {
+            open.release();
+        }
+        file.evict();
+        bytesSinceProgressLine += file.size();
+        if (bytesSinceProgressLine >= BYTES_BETWEEN_PROGRESS_LINES) {
+            bytesSinceProgressLine = 0;
+            LOG.info("{}: checked the log up to this segment", file.log().path());
+        }
+    }
+
+    /** Returns false if an earlier segment reaches into this one. */
+    private boolean begin(Segment file, long next) {
+        segment = file.baseOffset();
+        position = 0;
+        if (overlaps) {
+            add(Finding.OVERLAP, file.size(), next);
+        }
+        offset = segment;
+        runEnd = 0;
+        runEndOffset = segment;
+        isLastDoubtful = false;
+        return !overlaps;
+    }
+
+    private void visit(BatchCursor batch, SegmentSurvey survey, long next) throws IOException {
+        if (batch.position() > runEnd) {
+            endRun(next);
+            addDamage(survey, Finding.DAMAGED, batch.position(), batch.baseOffset());
+            runEndOffset = offset;
+        }
+        boolean hasUnknownEpoch = batch.leaderEpoch() > knownEpoch && batch.leaderEpoch() != lastEpoch;
+        isLastDoubtful = trust.doubts(batch.baseOffset() > runEndOffset, hasUnknownEpoch, batch.lastOffset() + 1);
+        lastEpoch = batch.leaderEpoch();
+        lastStart = batch.position();
+        lastFrom = runEndOffset;
+        runEnd = lastStart + batch.sizeInBytes();
+        runEndOffset = batch.lastOffset() + 1;
+    }
+
+    private void endRun(long next) {
+        if (isLastDoubtful && next == OPEN_END) {
+            add(Finding.INTACT, lastStart, lastFrom);
+            add(Finding.DOUBTFUL, runEnd, runEndOffset);
+        } else {
+            add(Finding.INTACT, runEnd, runEndOffset);
+        }
+    }
+
+    private void addDamage(SegmentSurvey survey, Finding finding, int end, long to) {
+        survey.readFailure().ifPresent(failure -> readFailures.put(segment, failure));
+        add(survey.readFailure().isPresent() ? Finding.UNUSABLE : finding, end, to);
+    }
+
+    private void add(Finding finding, int end, long to) {
+        ranges.add(new Range(segment, position, end, offset, to, finding, note(finding, end, to)));
+        position = end;
+        offset = to;
+    }
+
+    private Note note(Finding finding, int end, long to) {
+        if (finding == Finding.INTACT) {
+            return Note.NOTHING;
+        } else if (finding == Finding.MISSING && !notes.holeEnds().contains(to)) {
+            if (notes.whole().contains(new Whole(segment, end, to))) {
+                return Note.GAP;
+            } else if (!hasNotes || notes.gaps().contains(to)) {
+                return Note.UNSURE;
             }
         }
-    }
-
-    interface HoleVisitor {
-        void visit(Hole hole) throws IOException;
-    }
-
-    /** The segments with their holes, in order. */
-    static List<Part> of(List<Segment> segments, Optional<Content> noted) throws IOException {
-        List<Part> parts = new ArrayList<>();
-        for (int index = 0; index < segments.size(); index++) {
-            long next = index + 1 < segments.size() ? segments.get(index + 1).baseOffset() : Long.MAX_VALUE;
-            parts.add(new Part(segments.get(index), next, holes(segments.get(index), next, noted)));
-            segments.get(index).evict();
-        }
-        return parts;
-    }
-
-    private static List<Hole> holes(Segment segment, long next, Optional<Content> noted) throws IOException {
-        long base = segment.baseOffset();
-        long[] end = {base};
-        List<Hole> holes = new ArrayList<>();
-        if (segment.size() > 0) {
-            OpenFile file = segment.log().acquire();
-            try {
-                SegmentCheck.Visitor last = batch -> end[0] = Math.max(end[0], batch.lastOffset() + 1);
-                holes.addAll(new SegmentCheck(segment.view(), file.channel(), next, bytes -> {}, last).findHoles());
-            } finally {
-                file.release();
-            }
-        }
-        // No batch follows a damaged end of the log, so a recovery cuts it.
-        holes.removeIf(hole -> hole.to() == Long.MAX_VALUE);
-        boolean mayEndEarly = next == Long.MAX_VALUE
-                || holes.stream().anyMatch(hole -> hole.to() == next)
-                || noted.map(known -> known.gaps().contains(next)
-                                || known.whole().contains(new Whole(base, segment.size(), next)))
-                        .orElse(true);
-        if (end[0] < next && !mayEndEarly) {
-            holes.add(new Hole(end[0], next, new Hole.Damage(base, segment.size(), segment.size())));
-        }
-        return holes;
+        boolean isHole = to <= trust.lastHoleEnd()
+                || notes.damaged().contains(new DamagedBytes(offset, to, segment, position, end));
+        return isHole && to != OPEN_END ? Note.HOLE : Note.NOTHING;
     }
 }

@@ -36,7 +36,8 @@ public final class LogTiering {
         LogView view = log.view();
         long stored = LogRetention.storedEnd(view);
         long end = view.holes().stream()
-                .mapToLong(hole -> hole.damage() == null ? hole.to() : view.nextOffset(view.floorIndex(hole.from())))
+                .mapToLong(hole ->
+                        hole instanceof Hole.MissingRange ? hole.to() : view.nextOffset(view.floorIndex(hole.from())))
                 .filter(to -> to <= stored)
                 .max()
                 .orElse(0);

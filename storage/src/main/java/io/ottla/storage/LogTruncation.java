@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,11 +84,7 @@ final class LogTruncation {
                 .filter(hole -> hole.from() < offset)
                 .mapToLong(hole -> Math.min(hole.to(), offset))
                 .reduce(intactEnd, Math::max);
-        if (to == intactEnd) {
-            return List.of();
-        }
-        OptionalLong undecided = log.replay.load(log.segments, intactEnd).firstUnstableOffset(Long.MAX_VALUE);
-        return List.of(new Hole(intactEnd, to, undecided.orElse(intactEnd)));
+        return to == intactEnd ? List.of() : List.of(log.replay.missing(log.segments, intactEnd, to));
     }
 
     /** Leaves nothing at all; the log goes on at this offset. */
@@ -205,9 +200,10 @@ final class LogTruncation {
             if (atEnd.isEmpty()) {
                 return new Cut(segment.positionOf(file.channel(), end), end);
             }
-            Hole.Damage damage = atEnd.get().damage();
             return new Cut(
-                    damage != null && damage.segment() == segment.baseOffset() ? damage.start() : cursor.position(),
+                    atEnd.get() instanceof Hole.DamagedBytes damage && damage.segment() == segment.baseOffset()
+                            ? damage.start()
+                            : cursor.position(),
                     end);
         } finally {
             file.release();
@@ -222,7 +218,6 @@ final class LogTruncation {
         log.truncations.begin();
         log.flush.cut().begin();
         log.endOffset = newEnd;
-        log.sealed.truncated(intactEnd, left);
         log.startOffset = Math.min(log.startOffset, newEnd);
         log.highWatermark = Math.max(log.startOffset, Math.min(log.highWatermark, newEnd));
         log.changeEpochs(log.epochs().truncateFromEnd(newEnd));
@@ -241,7 +236,8 @@ final class LogTruncation {
         log.replayedOverHole =
                 log.sealed.holesFrom(log.startOffset).stream().anyMatch(hole -> hole.to() > replayedFrom);
         log.tryWriteEpochs();
-        if (!log.flush.cut().isMarked()) {
+        if (!log.notes.hasUnforcedCut()) {
+            // The disk is full, so the next process would not know of the cut.
             log.flush.forceCut(log.segments);
         }
         log.endCompactedTransactions();

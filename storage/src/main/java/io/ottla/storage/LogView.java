@@ -210,7 +210,7 @@ public final class LogView {
     long endOfRecords(int index) {
         long next = nextOffset(index);
         for (Hole hole : holes) {
-            if (hole.damage() == null && hole.to() == next) {
+            if (hole instanceof Hole.MissingRange && hole.to() == next) {
                 return hole.from();
             }
         }

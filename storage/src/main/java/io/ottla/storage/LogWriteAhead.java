@@ -16,7 +16,7 @@ final class LogWriteAhead {
     private final LogContext context;
     private final Path directory;
 
-    private @Nullable SegmentStamp stamp;
+    private volatile @Nullable SegmentStamp stamp;
     private boolean hasStamped;
 
     /** So many bytes of the stamped segment survive a power failure. Unknown until the stamp itself does. */
@@ -39,7 +39,7 @@ final class LogWriteAhead {
     boolean stamp(Segment active) throws IOException {
         if (stamp == null && context.writeAhead().takesEntries()) {
             try {
-                stamp = SegmentStamp.create(context.disk(), directory, active);
+                stamp = SegmentStamp.create(context, directory, active);
                 durableBytes = UNKNOWN;
                 hasStamped = true;
             } catch (IOException failure) {
@@ -96,6 +96,14 @@ final class LogWriteAhead {
         if (hasStamped) {
             // With an older name of a stamp, a replay would take what the cut removes for damage.
             context.disk().syncDirectory(directory);
+        }
+    }
+
+    /** Gives the stamp its lasting name. From any thread. */
+    void migrate() throws IOException {
+        SegmentStamp current = stamp;
+        if (current != null) {
+            current.migrate();
         }
     }
 

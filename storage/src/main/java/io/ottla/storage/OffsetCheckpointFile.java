@@ -77,9 +77,7 @@ final class OffsetCheckpointFile {
         try {
             write(offsets);
         } catch (IOException failure) {
-            if (!DiskErrors.isOutOfSpace(failure)) {
-                throw failure;
-            }
+            DiskErrors.throwUnlessOutOfSpace(failure);
             lowerInPlace(partition, limit);
             stored.put(partition, limit);
         }

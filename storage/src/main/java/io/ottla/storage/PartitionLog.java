@@ -11,6 +11,7 @@ import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.io.IOException;
@@ -34,6 +35,9 @@ public final class PartitionLog implements AutoCloseable {
     private final LogState log;
     private final LogWriter writer;
     private State state = State.OPEN;
+
+    /** The old form works, so the next opening tries again. */
+    private volatile boolean migrationFailed;
 
     /** Whether the log may be used. */
     public enum State {
@@ -250,6 +254,23 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
+    /** Gives the log's own files their names of level 5, and returns whether that took fsyncs. It waits on a full disk. From any thread. */
+    public boolean migrateNotes() {
+        try {
+            if (!migrationFailed) {
+                log.flush.writeAhead().migrate();
+                return log.notes.migrate();
+            }
+            return false;
+        } catch (IOException failure) {
+            if (!DiskErrors.isShortage(failure)) {
+                migrationFailed = true;
+                throw log.failed("migrating the notes", failure);
+            }
+            return true;
+        }
+    }
+
     /** How often a write was left undone for a full disk. It grows during a {@link #deleteExpired} that could not do all of its work. */
     public long timesDiskWasFull() {
         return log.timesDiskWasFull;
@@ -306,7 +327,7 @@ public final class PartitionLog implements AutoCloseable {
     public boolean mend(LogMend mend, long nowMs) {
         requireOpen();
         try {
-            return new LogMending(log, writer).apply(mend, nowMs);
+            return mend.view.isCurrent(log.truncations) && mend.change.make(new LogMending(log, writer, nowMs));
         } catch (IOException failure) {
             log.failUnlessOutOfSpace("repairing the log", failure);
             return false;
@@ -412,6 +433,7 @@ public final class PartitionLog implements AutoCloseable {
         } catch (IOException failure) {
             throw log.failed("closing", failure);
         } finally {
+            log.notes.close();
             log.segments.evict();
             log.producerMemory.close();
         }
@@ -437,7 +459,7 @@ public final class PartitionLog implements AutoCloseable {
         requireOpen();
         log.changeEpochs(other.log.epochs());
         log.highWatermark = other.log.highWatermark;
-        log.setGaps(other.log.gaps());
+        log.setGaps(other.log.notes.gaps());
         log.startOffset = Math.max(log.startOffset, other.log.startOffset);
         try {
             LogClosing.takeOverProducers(other.log, log, writer, nowMs);
@@ -450,6 +472,7 @@ public final class PartitionLog implements AutoCloseable {
     /** Refuses any further use, and new readers: the folder is about to be renamed and deleted. */
     public void markGone() {
         state = State.ABANDONED;
+        log.notes.close();
         log.segments.markGone();
         log.producerMemory.close();
     }

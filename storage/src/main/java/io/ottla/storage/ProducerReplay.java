@@ -42,7 +42,15 @@ final class ProducerReplay {
         return load(segments, endOffset, false);
     }
 
-    /** The same for an open log. It throws at a damaged batch of the active segment, which a recovery then sets aside. */
+    /** The hole at these offsets between two segments, with the first transaction that is open where it begins. */
+    Hole missing(SegmentList segments, long from, long to) throws IOException {
+        return new Hole.MissingRange(
+                from,
+                to,
+                load(segments, from).firstUnstableOffset(Long.MAX_VALUE).orElse(from));
+    }
+
+    /** As {@link #load}, for an open log. It throws at a damaged batch of the active segment, which a recovery then sets aside. */
     ProducerStates reload(SegmentList segments, long endOffset) throws IOException {
         return load(segments, endOffset, true);
     }
@@ -241,7 +249,7 @@ final class ProducerReplay {
                 apply(cursor, producers);
                 pace.moved(cursor.sizeInBytes());
                 if (cursor.lastOffset() + 1 == endOffset) {
-                    // What follows may be the stump of a shortened file.
+                    // What follows may be a partial batch of a shortened file.
                     return;
                 }
             }

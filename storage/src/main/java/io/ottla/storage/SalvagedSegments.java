@@ -1,7 +1,6 @@
 package io.ottla.storage;
 
-import io.ottla.storage.LogSurvey.Part;
-import io.ottla.storage.SealedSegmentsFile.Content;
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
@@ -19,17 +18,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes the files of a {@link LogSalvage}. After a crash at any point, each segment is the old one or the new one. */
-record SalvagedSegments(Disk disk, Path directory, List<Part> damaged, Map<Hole, HoleFilling> fillings) {
+record SalvagedSegments(Disk disk, Path directory, List<SurveyedSegment> damaged, Map<Hole, HoleFilling> fillings) {
     private static final int SECTOR_BYTES = 4096;
 
     /** Copies the damaged bytes into this new folder, if there are any. Zeros stand for those that cannot be read. */
     Optional<Path> keepDamage(Path folder) throws IOException {
-        for (Part part : damaged) {
-            for (Hole hole : part.holes()) {
-                Hole.Damage damage = Objects.requireNonNull(hole.damage());
-                if (damage.start() < damage.end()) {
+        for (SurveyedSegment part : damaged) {
+            for (DamagedBytes hole : part.holes()) {
+                if (hole.start() < hole.end()) {
                     disk.createDirectories(folder);
-                    keep(part.segment(), damage, SegmentFiles.path(folder, hole.from(), SegmentFiles.LOG));
+                    keep(part.segment(), hole, SegmentFiles.path(folder, hole.from(), SegmentFiles.LOG));
                     disk.syncDirectory(folder);
                     disk.syncDirectory(Objects.requireNonNull(folder.getParent()));
                 }
@@ -38,10 +36,10 @@ record SalvagedSegments(Disk disk, Path directory, List<Part> damaged, Map<Hole,
         return Optional.of(folder).filter(disk::exists);
     }
 
-    private void keep(Segment segment, Hole.Damage damage, Path file) throws IOException {
+    private void keep(Segment segment, DamagedBytes hole, Path file) throws IOException {
         try (FileChannel target = disk.open(file, Disk.Mode.CREATE)) {
-            for (long at = damage.start(); at < damage.end(); at += SECTOR_BYTES) {
-                int end = (int) Math.min(damage.end(), at + SECTOR_BYTES);
+            for (long at = hole.start(); at < hole.end(); at += SECTOR_BYTES) {
+                int end = (int) Math.min(hole.end(), at + SECTOR_BYTES);
                 try {
                     copy(segment, (int) at, end, target);
                 } catch (ReadFailedException unreadable) {
@@ -53,21 +51,20 @@ record SalvagedSegments(Disk disk, Path directory, List<Part> damaged, Map<Hole,
     }
 
     /** Puts the new segments in place as a compaction does, without indexes, and writes these snapshots. */
-    void replace(Optional<Content> noted, Map<Long, ByteBuffer> snapshots) throws IOException {
-        for (Part part : damaged) {
+    void replace(LogNotes notes, Map<Long, ByteBuffer> snapshots) throws IOException {
+        for (SurveyedSegment part : damaged) {
             write(part);
             if (!disk.exists(file(part, ""))) {
                 // The swap would take the indexes of a missing file for those of the new one.
                 disk.delete(SegmentFiles.path(directory, part.segment().baseOffset(), SegmentFiles.OFFSET_INDEX));
             }
         }
-        if (noted.isPresent()) {
+        if (notes.segments().isPresent()) {
             Set<Long> changed =
                     damaged.stream().map(part -> part.segment().baseOffset()).collect(Collectors.toSet());
-            new SealedSegmentsFile(disk, directory).write(noted.get().withoutSizesOf(changed));
-            disk.syncDirectory(directory);
+            notes.setSegmentsDurably(notes.segments().get().withoutSizesOf(changed));
         }
-        for (Part part : damaged) {
+        for (SurveyedSegment part : damaged) {
             part.segment().markGone();
             disk.rename(file(part, SegmentFiles.CLEANED), file(part, SegmentFiles.SWAP));
         }
@@ -83,22 +80,21 @@ record SalvagedSegments(Disk disk, Path directory, List<Part> damaged, Map<Hole,
         disk.syncDirectory(directory);
     }
 
-    private Path file(Part part, String suffix) {
+    private Path file(SurveyedSegment part, String suffix) {
         return SegmentFiles.path(directory, part.segment().baseOffset(), SegmentFiles.LOG + suffix);
     }
 
-    private void write(Part part) throws IOException {
+    private void write(SurveyedSegment part) throws IOException {
         Path file = file(part, SegmentFiles.CLEANED);
         try (FileChannel target = disk.open(file, Disk.Mode.CREATE)) {
             int at = 0;
-            for (Hole hole : part.holes()) {
-                Hole.Damage damage = Objects.requireNonNull(hole.damage());
-                copy(part.segment(), at, damage.start(), target);
+            for (DamagedBytes hole : part.holes()) {
+                copy(part.segment(), at, hole.start(), target);
                 for (ByteBuffer batch :
                         Objects.requireNonNull(fillings.get(hole)).batches()) {
                     Io.writeFully(target, batch, target.size());
                 }
-                at = damage.end();
+                at = hole.end();
             }
             copy(part.segment(), at, part.segment().size(), target);
             Io.force(target, file);

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DirectoryEntry;
@@ -41,7 +42,7 @@ final class Segment {
     private volatile long begunMs = -1;
 
     private int size;
-    private List<Hole> holes = List.of();
+    private List<DamagedBytes> holes = List.of();
     private int bytesSinceIndexEntry;
     private @Nullable TimestampAndOffset max;
     private long firstTimestampMs = -1;
@@ -155,19 +156,19 @@ final class Segment {
     }
 
     /** The holes within the file, in order. */
-    List<Hole> holes() {
+    List<DamagedBytes> holes() {
         return holes;
     }
 
     /** Takes its own from the holes of its log. */
     void takeHoles(List<Hole> ofLog) {
-        holes = ofLog.stream()
-                .filter(hole -> hole.damage() != null && hole.damage().segment() == baseOffset)
+        holes = DamagedBytes.in(ofLog).stream()
+                .filter(hole -> hole.segment() == baseOffset)
                 .toList();
     }
 
     /** Cuts what follows the last whole batch of a shortened file, whose records end at this offset. */
-    void cutStump(long endOffset) throws IOException {
+    void cutPartialBatch(long endOffset) throws IOException {
         truncateTo(view().tail().position(), endOffset);
         flushIndexes();
     }

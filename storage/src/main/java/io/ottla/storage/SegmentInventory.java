@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a partition's folder, sorted into segments; what earlier deletions left over is deleted. */
 final class SegmentInventory {
-    private static final Set<String> KEPT = Set.of(SealedSegmentsFile.NAME, UnforcedCut.NAME, CopiedGaps.NAME);
     private static final String LOST_INDEX = SegmentFiles.TRANSACTION_INDEX + SegmentFiles.LOST;
 
     private final LogContext context;
@@ -40,7 +38,8 @@ final class SegmentInventory {
         new SwapRecovery(context.disk(), directory).run();
         SegmentInventory inventory = new SegmentInventory(context, directory);
         for (DirectoryEntry entry : context.disk().list(directory)) {
-            boolean temporary = entry.name().endsWith(AtomicFile.TEMPORARY) && !KEPT.contains(entry.name());
+            boolean temporary =
+                    entry.name().endsWith(AtomicFile.TEMPORARY) && !LogNotes.OLD_NAMES.contains(entry.name());
             Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());
             if (stamp.isPresent()) {
                 SegmentStamp.removeLeft(context.disk(), directory, stamp.get());

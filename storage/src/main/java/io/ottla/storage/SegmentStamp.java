@@ -1,10 +1,10 @@
 package io.ottla.storage;
 
-import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileHandle;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.OpenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,16 +27,16 @@ import org.slf4j.LoggerFactory;
  * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A folder
  * that is deleted or made anew has no stamp, and gets no entry.
  *
- * <p>{@link #read}, {@link #isRemoved} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
+ * <p>{@link #read}, {@link #isRemoved}, {@link #migrate} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
  */
 final class SegmentStamp {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentStamp.class);
-    private static final String SUFFIX = ".stamp" + AtomicFile.TEMPORARY;
     private static final Pattern NAME =
-            Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?" + Pattern.quote(SUFFIX));
+            Pattern.compile("(0\\d{19})\\.([0-9a-f]{16})(?:\\.([0-9a-f]{8}))?\\.stamp(?:\\.tmp)?");
     private static final int NO_LIMIT = Integer.MAX_VALUE;
 
     private final Disk disk;
+    private final LastingNames names;
     private final Path folder;
     private final long baseOffset;
     private final FileHandle segment;
@@ -56,8 +56,9 @@ final class SegmentStamp {
         }
     }
 
-    private SegmentStamp(Disk disk, Path folder, Segment segment) {
-        this.disk = disk;
+    private SegmentStamp(LogContext context, Path folder, Segment segment) {
+        this.disk = context.disk();
+        this.names = context.names();
         this.folder = folder;
         this.baseOffset = segment.baseOffset();
         this.segment = segment.log();
@@ -65,9 +66,9 @@ final class SegmentStamp {
     }
 
     /** It survives a power failure once its folder is forced. */
-    static SegmentStamp create(Disk disk, Path folder, Segment segment) throws IOException {
-        SegmentStamp stamp = new SegmentStamp(disk, folder, segment);
-        disk.open(stamp.file, Disk.Mode.CREATE).close();
+    static SegmentStamp create(LogContext context, Path folder, Segment segment) throws IOException {
+        SegmentStamp stamp = new SegmentStamp(context, folder, segment);
+        stamp.disk.open(stamp.file, Disk.Mode.CREATE).close();
         return stamp;
     }
 
@@ -121,10 +122,21 @@ final class SegmentStamp {
     /** Comes before the segment is cut at this position. */
     synchronized void limitTo(int position) throws IOException {
         if (position < limit) {
-            disk.rename(file, file(position));
-            file = file(position);
+            renameTo(file(position));
             limit = position;
         }
+    }
+
+    /** A replay reads both names, so the new one needs no fsync. */
+    synchronized void migrate() throws IOException {
+        if (!file.equals(file(limit)) && exists() && !segment.isGone()) {
+            renameTo(file(limit));
+        }
+    }
+
+    private void renameTo(Path name) throws IOException {
+        disk.rename(file, name);
+        file = name;
     }
 
     /** The segment has been forced since the last entry. */
@@ -187,6 +199,6 @@ final class SegmentStamp {
     private Path file(int position) {
         HexFormat hex = HexFormat.of();
         String limited = position == NO_LIMIT ? "" : "." + hex.toHexDigits(position);
-        return SegmentFiles.path(folder, baseOffset, "." + hex.toHexDigits(id) + limited + SUFFIX);
+        return SegmentFiles.path(folder, baseOffset, "." + hex.toHexDigits(id) + limited + ".stamp" + names.suffix());
     }
 }

@@ -74,9 +74,7 @@ final class SegmentSwap {
             return true;
         } catch (IOException failure) {
             // The log's own file is renamed last: as long as it is not, nothing counts.
-            if (!DiskErrors.isOutOfSpace(failure)) {
-                throw failure;
-            }
+            DiskErrors.throwUnlessOutOfSpace(failure);
             compacted.compaction().diskIsFull();
             CompactedSegment.delete(log.context.disk(), log.directory, compacted.baseOffset(), SegmentFiles.SWAP);
             CompactedSegment.delete(log.context.disk(), log.directory, compacted.baseOffset(), written);

@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -26,7 +26,7 @@ final class SegmentView {
     private final IndexEntries offsets;
     private final IndexEntries times;
     private final int abortedCount;
-    private final List<Hole> holes;
+    private final List<DamagedBytes> holes;
     // Unknown for a segment that was sealed when the log was opened, until somebody asks; the same whoever finds it
     // out.
     private volatile @Nullable TimestampAndOffset max;
@@ -39,7 +39,7 @@ final class SegmentView {
             IndexEntries times,
             int abortedCount,
             @Nullable TimestampAndOffset max,
-            List<Hole> holes) {
+            List<DamagedBytes> holes) {
         this.holes = holes;
         this.segment = segment;
         this.hints = hints;
@@ -63,14 +63,14 @@ final class SegmentView {
     }
 
     /** The holes within the file, in order. */
-    List<Hole> holes() {
+    List<DamagedBytes> holes() {
         return holes;
     }
 
     /** Where the first damaged bytes at or behind this position begin; the segment's size if there are none. */
     int intactUpTo(int position) {
         for (int index = 0; index < holes.size(); index++) {
-            int start = Objects.requireNonNull(holes.get(index).damage()).start();
+            int start = holes.get(index).start();
             if (start >= position) {
                 return start;
             }
@@ -176,9 +176,8 @@ final class SegmentView {
     private BatchCursor cursorNear(FileChannel channel, long offset, ByteBuffer window) throws IOException {
         Optional<IndexEntry> entry = segment.offsets().floor(offsets, offset - baseOffset());
         for (int index = holes.size() - 1; index >= 0 && entry.isPresent(); index--) {
-            Hole hole = holes.get(index);
-            Hole.Damage damage = Objects.requireNonNull(hole.damage());
-            if (entry.get().value() >= damage.start() && entry.get().value() < damage.end()) {
+            DamagedBytes hole = holes.get(index);
+            if (entry.get().value() >= hole.start() && entry.get().value() < hole.end()) {
                 entry = segment.offsets().floor(offsets, hole.from() - 1 - baseOffset());
             }
         }

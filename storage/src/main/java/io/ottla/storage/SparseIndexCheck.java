@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Compares a segment's offset index and time index with its batches (safety rule R11). One thread. */
-final class SparseIndexCheck implements SegmentCheck.Visitor {
+final class SparseIndexCheck implements SegmentSurvey.Visitor {
     private final SegmentView segment;
     private final Deque<IndexEntry> offsets = new ArrayDeque<>();
     private final Deque<IndexEntry> times = new ArrayDeque<>();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Compares a segment's transaction index with its batches (safety rule R11). An entry may differ from the one that the batches give, as
  * long as it hides the same records: compaction removes batches and keeps entries. One thread.
  */
-final class TransactionIndexCheck implements SegmentCheck.Visitor {
+final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private final ProducerReplay replay;
     private final LogView view;
     private final long baseOffset;

@@ -157,10 +157,10 @@ class CompactedCopiesTest {
     @ValueSource(strings = {"", "0 900 0 1\n", "\0\0\0\0", "0 99999999999999999999 0 1\n"})
     void aDamagedNoteTellsOfNoGaps(String text) {
         InMemoryDisk disk = new InMemoryDisk();
-        Fixture.open(Fixture.directory(disk), SMALL).cuts().noteGaps(new CopiedGaps(0, 100, 0));
+        Fixture.open(Fixture.directoryOfLevel4(disk), SMALL).cuts().noteGaps(new CopiedGaps(0, 100, 0));
         disk.processGone();
 
-        disk.setContent(Fixture.ROOT.resolve(PARTITION.toString()).resolve(CopiedGaps.NAME), Fixture.bytes(text));
+        disk.setContent(Fixture.ROOT.resolve(PARTITION.toString()).resolve(LogNotes.OLD_GAPS), Fixture.bytes(text));
 
         assertThat(Fixture.open(Fixture.directory(disk), SMALL).view().openGaps())
                 .isEmpty();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.producer.AbortedTransaction;
-import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.util.Arrays;
@@ -44,7 +43,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         }
 
         assertThat(log.view().highWatermark()).isEqualTo(cutAt);
-        assertThat(log.view().holes()).containsExactly(new Hole(lost, cutAt, lost));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(lost, cutAt, lost));
         assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
         restart();
         assertThat(log.view().holes()).isEmpty();
@@ -88,7 +87,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
 
         reopen();
 
-        assertThat(log.view().holes()).containsExactly(new Hole(20, 24, 20));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(20, 24, 20));
         assertThat(log.view().logEndOffset()).isEqualTo(26);
         log.truncateTo(18);
         reopen();
@@ -118,12 +117,12 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
     void theCommittedRecordsOfALastSegmentThatCannotBeReadAreAHole() {
         directory.close();
         directory = Fixture.directory(disk);
-        disk.beforeNext(FileAccess.READ, "30.log", failure("Input/output error"));
+        disk.setUnreadable(file(30, SegmentFiles.LOG), 0, Integer.MAX_VALUE);
 
         log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
         reopen();
 
-        assertThat(log.view().holes()).containsExactly(new Hole(30, END, 30));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(30, END, 30));
         assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
         assertWhole();
     }
@@ -216,7 +215,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         directory.close();
         disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
         directory = Fixture.directory(disk);
-        disk.beforeNext(FileAccess.READ, "10.log", failure("Input/output error"));
+        disk.setUnreadable(file(10, SegmentFiles.LOG), 0, Integer.MAX_VALUE);
 
         log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
 
@@ -227,6 +226,16 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
                 .containsExactly(whole);
         assertThat(fillAll(offset -> true)).containsOnly(Outcome.FILLED);
         assertWhole();
+    }
+
+    @Test
+    void aBadSectorFailsARecoveryThatMayNotCutAndCostsAnotherOnlyItsBatch() {
+        disk.setUnreadable(file(30, SegmentFiles.LOG), position(33) + 65, position(33) + 66);
+        assertThatThrownBy(this::reopen).hasRootCauseMessage("Input/output error");
+
+        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+
+        assertServesAllBut(offset -> offset == 33);
     }
 
     @Test

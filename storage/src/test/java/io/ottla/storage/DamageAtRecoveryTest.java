@@ -2,6 +2,7 @@ package io.ottla.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.ottla.storage.LogRepair.Outcome;
 import io.ottla.storage.config.CleanupPolicy;
@@ -13,6 +14,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A recovery meets wrong bits in the active segment, which has the offsets 30 to 39 (safety rules R11, R12). */
@@ -45,6 +47,38 @@ class DamageAtRecoveryTest extends DamagedLogFixture {
         reopen();
 
         assertServesAllBut(Set.of(23L, 33L)::contains);
+    }
+
+    /** Each recovery lowers the recovery point to the first segment that it reads, and no checkpoint raises it again. */
+    @ParameterizedTest
+    @EnumSource(Harm.class)
+    void aHoleOutlastsACrashRightAfterARecovery(Harm harm) throws IOException {
+        directory.close();
+        harm(harm);
+        reopen();
+        checkAll();
+        disk.delete(file(0, SegmentFiles.OFFSET_INDEX));
+
+        for (int crashes = 0; crashes < 3; crashes++) {
+            reopen();
+
+            assertServesAllBut(offset -> offset >= harm.from && offset < harm.to);
+        }
+    }
+
+    @Test
+    void damageThatACheckHasNotedAboveTheRecoveryPointDoesNotEndTheLog() {
+        Path file = file(30, SegmentFiles.LOG);
+        int flushedBytes = disk.content(file).length;
+        Fixture.appendMany(log, 3);
+        damage(file, bytes -> bytes.put(flushedBytes + 65, (byte) ~bytes.get(flushedBytes + 65)));
+        checkAll();
+        Fixture.appendMany(log, 1);
+
+        reopen();
+
+        assertThat(log.view().holes()).extracting(Hole::from, Hole::to).containsExactly(tuple(40L, 41L));
+        assertThat(Fixture.read(log.view(), 41)).hasSize(3);
     }
 
     @Test

@@ -43,7 +43,7 @@ class LargestSegmentTest {
     private static final LogConfig CONFIG =
             LogConfig.builder().segmentBytes(Integer.MAX_VALUE).build();
 
-    private final Logger loader = (Logger) LoggerFactory.getLogger(LogLoader.class);
+    private final Logger loader = (Logger) LoggerFactory.getLogger(LogSurvey.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
     @BeforeEach
@@ -83,7 +83,7 @@ class LargestSegmentTest {
         }
         assertThat(logged.list)
                 .singleElement()
-                .satisfies(line -> assertThat(line.getFormattedMessage()).endsWith("checked 1 of 1 segments"));
+                .satisfies(line -> assertThat(line.getFormattedMessage()).endsWith("checked the log up to this segment"));
     }
 
     @Test

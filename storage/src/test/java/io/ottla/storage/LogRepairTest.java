@@ -78,7 +78,7 @@ class LogRepairTest extends DamagedLogFixture {
     @Test
     void aWrongDigitInTheNotedSizesCostsNoSegment() {
         directory.close();
-        Path noted = file(0, SegmentFiles.LOG).resolveSibling(SealedSegmentsFile.NAME);
+        Path noted = file(0, SegmentFiles.LOG).resolveSibling(LogNotes.NAME);
         String text = new String(disk.content(noted), StandardCharsets.UTF_8);
         disk.setContent(noted, text.replaceFirst("whole 0 \\d", "whole 0 0").getBytes(StandardCharsets.UTF_8));
 
@@ -103,7 +103,7 @@ class LogRepairTest extends DamagedLogFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {LeaderEpochFile.NAME, SealedSegmentsFile.NAME})
+    @ValueSource(strings = {LeaderEpochFile.NAME, LogNotes.NAME})
     void aSalvageRebuildsASmallFileThatCannotBeRead(String name) {
         directory.close();
         directory = Fixture.directory(disk);
@@ -314,7 +314,7 @@ class LogRepairTest extends DamagedLogFixture {
     void cuttingTheDamagedBytesOutGivesTheirRecordsUp() throws IOException {
         harm(Harm.FLIPPED_VALUE);
         checkAll();
-        Hole.Damage damage = log.view().holes().get(0).damage();
+        Hole.DamagedBytes damage = Hole.DamagedBytes.in(log.view().holes()).get(0);
         directory.close();
         Path file = file(10, SegmentFiles.LOG);
         byte[] old = disk.content(file);
@@ -325,7 +325,7 @@ class LogRepairTest extends DamagedLogFixture {
                         .put(old, damage.end(), old.length - damage.end())
                         .array());
         disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
-        disk.delete(FOLDER.resolve(SealedSegmentsFile.NAME));
+        disk.delete(FOLDER.resolve(LogNotes.NAME));
 
         reopen();
         checkAll();

@@ -149,7 +149,7 @@ class LogSalvageTest extends LogFixture {
     void aStatedOutcomeDoesNotOverruleTheFiles() throws IOException {
         twoTransactions(false);
         flip(1);
-        disk.delete(FOLDER.resolve(SealedSegmentsFile.NAME));
+        disk.delete(FOLDER.resolve(LogNotes.NAME));
 
         assertThatThrownBy(() -> salvage(Map.of(0L, Outcome.COMMIT))).hasMessageContaining("at offset 0");
         salvage(Map.of());

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A log of four segments with ten records each loses a file (safety rules R11 and R12). */
 class LostSegmentsTest extends LogFixture {
     private static final int BATCH_BYTES = Fixture.batch("v").sizeInBytes();
-    private static final Path LIST = FOLDER.resolve(SealedSegmentsFile.NAME);
+    private static final Path LIST = FOLDER.resolve(LogNotes.NAME);
 
     /** What happens to the second segment, and the first offset that it takes. */
     enum Loss {
@@ -51,7 +51,7 @@ class LostSegmentsTest extends LogFixture {
         for (int start = 0; start < 2; start++) {
             reopen();
 
-            assertThat(log.view().holes()).containsExactly(new Hole(loss.from, 20, loss.from));
+            assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(loss.from, 20, loss.from));
             assertThat(Fixture.readOnce(log.view(), loss.from - 1, 10_000)).hasSize(1);
             assertThatThrownBy(() -> Fixture.read(log.view(), 0)).isInstanceOf(DamagedLogException.class);
             assertThatThrownBy(() -> Fixture.read(log.view(), 19)).hasMessageContaining(loss.from + " to 19");
@@ -87,7 +87,7 @@ class LostSegmentsTest extends LogFixture {
         disk.delete(file(50, SegmentFiles.LOG));
         reopen();
 
-        assertThat(log.view().holes()).containsExactly(new Hole(50, 60, 50));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(50, 60, 50));
         assertThat(log.cleanable(NOW).dirtyBytes()).isZero();
         log.cuts().cutDamage(NOW);
         assertThat(log.view().logEndOffset()).isZero();
@@ -101,7 +101,7 @@ class LostSegmentsTest extends LogFixture {
         reopen();
         restart();
         assertThat(log.view().logStartOffset()).isZero();
-        assertThat(log.view().holes()).containsExactly(new Hole(0, 10, 0));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(0, 10, 0));
 
         if (copied) {
             log.cuts().cutDamage(NOW);
@@ -128,7 +128,7 @@ class LostSegmentsTest extends LogFixture {
         reopen();
         restart();
 
-        assertThat(log.view().holes()).containsExactly(new Hole(0, next, 0));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(0, next, 0));
         assertThat(kept()).containsExactlyElementsOf(offsets(0, 10));
 
         directory.close();
@@ -163,11 +163,9 @@ class LostSegmentsTest extends LogFixture {
 
     @ParameterizedTest
     @CsvSource({"DELETED, 0", "CUT_BETWEEN_BATCHES, 0", "CUT_WITHIN_A_BATCH, 1", "CUT_AND_WITHOUT_INDEX, 1"})
-    void aLogThatAnOlderVersionHasOpenedIsBelievedOnce(Loss loss, int holes) throws IOException {
+    void aLogWithoutNotesIsTrustedOnce(Loss loss, int holes) throws IOException {
         fill();
         lose(loss);
-        // What every older version deletes when it opens a log.
-        assertThat(LIST.toString()).endsWith(".tmp");
         disk.delete(LIST);
         reopen();
         restart();
@@ -175,7 +173,7 @@ class LostSegmentsTest extends LogFixture {
 
         disk.setContent(file(20, SegmentFiles.LOG), new byte[0]);
         reopen();
-        assertThat(log.view().holes()).hasSize(holes + 1).last().isEqualTo(new Hole(20, 30, 20));
+        assertThat(log.view().holes()).hasSize(holes + 1).last().isEqualTo(new Hole.MissingRange(20, 30, 20));
     }
 
     @Test

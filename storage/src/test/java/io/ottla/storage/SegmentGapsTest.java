@@ -58,7 +58,7 @@ class SegmentGapsTest {
         }
         dropThirdBatch();
         disk.delete(SegmentFiles.path(FOLDER, 0, SegmentFiles.OFFSET_INDEX));
-        disk.delete(FOLDER.resolve(SealedSegmentsFile.NAME));
+        disk.delete(FOLDER.resolve(LogNotes.NAME));
 
         assertThat(recovered()).containsExactly("0=v", "1=v", "20=v");
     }

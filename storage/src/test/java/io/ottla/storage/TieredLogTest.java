@@ -130,7 +130,7 @@ class TieredLogTest extends LogFixture {
 
         log.tiering().attach(stored(0, lost + 5));
         log.tiering().trimStoredHoles().forEach(Deletion::run);
-        assertThat(log.view().holes()).containsExactly(new Hole(lost, lost + 10, lost));
+        assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(lost, lost + 10, lost));
         assertThat(log.view().localStartOffset()).isZero();
 
         log.tiering().attach(stored(0, 20));

@@ -42,7 +42,7 @@ class WriteAheadFaultsTest {
     void aTruncationOnAFullDiskForcesTheSegment() {
         DurableLogs durable = started(disk, 1);
         List.of("kept", "cut").forEach(durable::write);
-        refuse(FileAccess.RENAME, ".stamp.tmp", DiskErrors.NO_SPACE_LEFT);
+        refuse(FileAccess.RENAME, ".stamp", DiskErrors.NO_SPACE_LEFT);
 
         durable.logs.get(0).truncateTo(2);
 
@@ -163,7 +163,7 @@ class WriteAheadFaultsTest {
     @Test
     void aLogWithoutRoomForAStampForcesItsOwnSegment() {
         DurableLogs durable = new DurableLogs(disk, 1, DURABLE, SMALL_FILE);
-        refuse(FileAccess.OPEN, ".stamp.tmp", DiskErrors.NO_SPACE_LEFT);
+        refuse(FileAccess.OPEN, ".stamp", DiskErrors.NO_SPACE_LEFT);
 
         assertThat(List.of(durable.write("a"), durable.write("b"), durable.write("c")))
                 .containsExactly(0, 0, 1);
@@ -173,7 +173,7 @@ class WriteAheadFaultsTest {
     @Test
     void aStampThatTheDiskRefusesFailsTheFlush() {
         DurableLogs durable = new DurableLogs(disk, 1, DURABLE, SMALL_FILE);
-        refuse(FileAccess.OPEN, ".stamp.tmp", "Input/output error");
+        refuse(FileAccess.OPEN, ".stamp", "Input/output error");
 
         assertThatThrownBy(() -> durable.write("a")).isInstanceOf(StorageException.class);
     }
@@ -213,7 +213,7 @@ class WriteAheadFaultsTest {
         refuse(FileAccess.READ, ".log", "Input/output error");
         refuse(FileAccess.WRITE, ".log", "Input/output error");
         assertThatThrownBy(() -> new DurableLogs(disk, 1, DURABLE, WriteAheadLog.FILE_BYTES))
-                .hasMessageContaining("reboot the machine and delete 00000000000000000000.log.unwritten.tmp");
+                .hasMessageContaining("reboot the machine and delete 00000000000000000000.log.unwritten");
         disk.processGone();
 
         new DurableLogs(disk, 1, DURABLE, WriteAheadLog.FILE_BYTES).write("third");

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,9 +165,8 @@ final class Repairs {
     }
 
     private static List<Long> damagedSegments(PartitionHandle replica) {
-        return CheckTools.holes(replica).stream()
-                .flatMap(hole -> Stream.ofNullable(hole.damage()))
-                .map(Hole.Damage::segment)
+        return Hole.DamagedBytes.in(CheckTools.holes(replica)).stream()
+                .map(Hole.DamagedBytes::segment)
                 .distinct()
                 .toList();
     }

@@ -66,7 +66,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
     private void checkWhole(PartitionHandle replica, RequestedCheck check, CheckTools until, CompactionThrottle pace) {
         TopicPartition partition = replica.id().topicPartition();
         CheckTools.holes(replica).stream()
-                .filter(hole -> hole.damage() == null)
+                .filter(Hole.MissingRange.class::isInstance)
                 .forEach(hole -> check.found(partition, hole));
         boolean open = replica.view() != null;
         try {

@@ -31,6 +31,9 @@ final class DiskOfNode implements AutoCloseable {
     /** A file system commits the fsyncs that wait at the same time together. */
     private static final int FLUSH_THREADS = 16;
 
+    /** Each takes three fsyncs, and a directory is tended about once a second. */
+    private static final int MIGRATIONS_AT_A_TIME = 10;
+
     private static final long IDLE_SECONDS = 10;
     private static final long LAST_WORK_SECONDS = 30;
 
@@ -129,11 +132,15 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     /** A disk that hangs is not asked again meanwhile. */
-    void tendReserve() {
+    void tend() {
         if (!failed && tending.compareAndSet(false, true)) {
             disk.execute(() -> {
-                directory.tendReserve();
-                tending.set(false);
+                try {
+                    directory.tendReserve();
+                    directory.migrateNotes(MIGRATIONS_AT_A_TIME);
+                } finally {
+                    tending.set(false);
+                }
             });
         }
     }

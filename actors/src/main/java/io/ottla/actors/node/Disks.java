@@ -383,16 +383,19 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
     }
 
-    /** Starts the write-ahead logs if the cluster's level allows them. */
+    /** Has the directories use the formats that the cluster's level allows. */
     void followLevel(MetadataImage image) {
+        if (image.allows(Capability.LOG_NOTES)) {
+            disks.forEach(disk -> disk.directory().useLastingNames());
+        }
         if (image.allows(Capability.WRITE_AHEAD_LOG)) {
             disks.forEach(DiskOfNode::startWriteAhead);
         }
     }
 
-    /** Has each directory keep its reserve. */
-    void tendReserves() {
-        disks.forEach(DiskOfNode::tendReserve);
+    /** Has each directory keep its reserve, and migrate the notes of a few logs. */
+    void tend() {
+        disks.forEach(DiskOfNode::tend);
     }
 
     /** Writes the checkpoints of every directory, on its own thread. */

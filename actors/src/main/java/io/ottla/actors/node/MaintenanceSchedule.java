@@ -55,7 +55,7 @@ final class MaintenanceSchedule {
         BrokerSettings settings = parts.settings().get();
         long time = parts.clock().millis();
         parts.partitions().fullDisks().measure(now);
-        parts.disks().tendReserves();
+        parts.disks().tend();
         if (!parts.partitions().fullDisks().directories().isEmpty()) {
             retentionDueMs = Math.min(retentionDueMs, now + RETENTION_WHILE_FULL_MS);
         }

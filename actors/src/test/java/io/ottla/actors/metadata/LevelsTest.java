@@ -136,6 +136,7 @@ class LevelsTest {
                 "[`tier repair` and `tier take-over`](tier-restore.md), and the hand-over of a leader that is cut off from the store";
             case FIRST_COPY -> "a mirror's [first copy](mirror.md#the-first-copy) that skips expired records";
             case LOG_REPORTS -> "elections that compare the replicas' logs, unless all brokers read this level";
+            case LOG_NOTES -> "[lasting names](formats.md#log-directories) for the files of a log";
         };
     }
 }

@@ -127,6 +127,22 @@ class DisksTest {
         assertThat(Files.exists(a.resolve("write-ahead-0"))).isEqualTo(level == 4);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void notesAreMigratedFromLevelFive(int level) {
+        PartitionLog log = Fixture.open(first, Fixture.SMALL);
+        while (log.view().segmentBytes().size() < 2) {
+            Fixture.append(log, Fixture.batch("value"));
+        }
+
+        disks.followLevel(MetadataReplay.replay(MetadataImage.EMPTY, new MetadataEvent.ClusterLevelRaised(level)));
+        disks.tend();
+        assertThat(disks.measure()).succeedsWithin(Duration.ofSeconds(30));
+
+        assertThat(Files.exists(log.directory().resolve("log-notes"))).isEqualTo(level == 5);
+        assertThat(Files.exists(log.directory().resolve("sealed-segments.tmp"))).isEqualTo(level == 4);
+    }
+
     private LogDirectory place(int partition) {
         return disks.place(replica(partition), BrokerSettings.defaults()).home().directory();
     }

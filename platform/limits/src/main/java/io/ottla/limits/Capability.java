@@ -46,7 +46,10 @@ public enum Capability {
     /** A mirrored partition stores that it has never caught up. */
     FIRST_COPY(4),
     /** Elections wait for replicas to report their logs. A process that reads this level reports them in a cluster of any level. */
-    LOG_REPORTS(4);
+    LOG_REPORTS(4),
+
+    /** A log's notes are one file, and none of its files has a temporary name. Older versions would not read them. */
+    LOG_NOTES(5);
 
     private final int level;
 

@@ -23,6 +23,7 @@ import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +157,19 @@ public final class LogDirectory implements AutoCloseable {
     /** Makes the small appends of its durable logs durable together, once it is started. */
     public WriteAheadLog writeAhead() {
         return context.writeAhead();
+    }
+
+    /** The cluster has committed level 5, so new notes and stamps get lasting names (safety rule P5). */
+    public void useLastingNames() {
+        context.names().use();
+    }
+
+    /** Migrates the notes of at most so many open logs, after {@link #useLastingNames}. It blocks. One thread at a time. */
+    public void migrateNotes(int maxLogs) {
+        int left = context.names().areUsed() ? maxLogs : 0;
+        for (Iterator<PartitionLog> open = logs.values().iterator(); left > 0 && open.hasNext(); ) {
+            left -= open.next().migrateNotes() ? 1 : 0;
+        }
     }
 
     /** The logs that nothing claims. */

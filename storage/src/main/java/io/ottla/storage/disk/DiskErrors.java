@@ -22,6 +22,13 @@ public final class DiskErrors {
         return SystemMessages.OF_THIS_MACHINE.saysOutOfSpace(reason(failure));
     }
 
+    /** For work that a full disk may leave undone. */
+    public static void throwUnlessOutOfSpace(IOException failure) throws IOException {
+        if (!isOutOfSpace(failure)) {
+            throw failure;
+        }
+    }
+
     /** Whether a full disk or the limit of open files caused the failure, so that a later attempt may succeed. */
     public static boolean isShortage(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

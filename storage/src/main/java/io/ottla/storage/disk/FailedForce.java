@@ -11,15 +11,16 @@ import java.nio.file.Path;
  */
 public final class FailedForce {
     private static final String SEGMENT = ".log";
-    private static final String SUFFIX = ".unwritten" + AtomicFile.TEMPORARY;
+    private static final String SUFFIX = ".unwritten";
     private static final int BLOCK_BYTES = 64 * 1024;
 
     private FailedForce() {}
 
-    static void mark(Disk disk, Path file, IOException failure) {
+    static void mark(WatchedDisk disk, Path file, IOException failure) {
         if (file.toString().endsWith(SEGMENT)) {
             try {
-                disk.open(Path.of(file + SUFFIX), Disk.Mode.CREATE).close();
+                disk.open(Path.of(file + SUFFIX + disk.names().suffix()), Disk.Mode.CREATE)
+                        .close();
             } catch (IOException alsoFailed) {
                 failure.addSuppressed(alsoFailed);
             }
@@ -28,12 +29,12 @@ public final class FailedForce {
 
     /** Whether a file of this name is such a mark. */
     public static boolean isMark(String name) {
-        return name.endsWith(SEGMENT + SUFFIX);
+        return name.endsWith(SEGMENT + SUFFIX) || name.endsWith(SEGMENT + SUFFIX + AtomicFile.TEMPORARY);
     }
 
     /** Writes and forces the marked segment once more, and deletes the mark. */
     public static void writeAgain(Disk disk, Path mark) throws IOException {
-        Path segment = Path.of(mark.toString().substring(0, mark.toString().length() - SUFFIX.length()));
+        Path segment = Path.of(mark.toString().substring(0, mark.toString().lastIndexOf(SUFFIX)));
         if (disk.exists(segment)) {
             try (FileChannel channel = disk.open(segment, Disk.Mode.READ_WRITE)) {
                 ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);

@@ -6,6 +6,7 @@ import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.LogDirLockedException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -38,6 +39,7 @@ public final class InMemoryDisk implements Disk {
     private final Set<Path> durableDirectories = new HashSet<>();
     // Directories whose new name is not durable yet, with the name that is.
     private final Map<Path, Path> renamed = new HashMap<>();
+    private final Map<Path, Set<Mode>> denied = new HashMap<>();
     private final Set<Path> locks = new HashSet<>();
     private final List<Planned> planned = new ArrayList<>();
     private long capacityBytes = Long.MAX_VALUE;
@@ -146,6 +148,22 @@ public final class InMemoryDisk implements Disk {
         existing(file).setContent(content);
     }
 
+    /** Every read that touches these bytes of the file fails, also under another name. */
+    public synchronized void setUnreadable(Path file, int from, int to) {
+        existing(file).setUnreadable(from, to);
+    }
+
+    /** The file cannot be opened in these modes, as one of another user. With {@link Mode#CREATE} it cannot be deleted either. */
+    public synchronized void deny(Path file, Mode... modes) {
+        denied.put(file, Set.of(modes));
+    }
+
+    private void requireAllowed(Path file, Mode mode) throws AccessDeniedException {
+        if (denied.getOrDefault(file, Set.of()).contains(mode)) {
+            throw new AccessDeniedException(file.toString());
+        }
+    }
+
     /** All files. */
     public synchronized List<Path> files() {
         return List.copyOf(files.keySet());
@@ -156,6 +174,7 @@ public final class InMemoryDisk implements Disk {
         requireWorking();
         Path file = path.normalize();
         interfere(FileAccess.OPEN, file);
+        requireAllowed(file, mode);
         if (mode == Mode.CREATE) {
             if (!directories.contains(file.getParent())) {
                 throw new NoSuchFileException(file.toString());
@@ -218,6 +237,7 @@ public final class InMemoryDisk implements Disk {
     public synchronized void delete(Path path) throws IOException {
         requireWorking();
         Path name = path.normalize();
+        requireAllowed(name, Mode.CREATE);
         if (directories.contains(name) && !list(name).isEmpty()) {
             throw new DirectoryNotEmptyException(name.toString());
         }

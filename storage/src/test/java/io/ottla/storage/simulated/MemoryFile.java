@@ -15,6 +15,18 @@ final class MemoryFile {
     /** The bytes below this position are as they were forced. */
     private int changedFrom;
 
+    private int unreadableFrom;
+    private int unreadableTo;
+
+    synchronized void setUnreadable(int from, int to) {
+        unreadableFrom = from;
+        unreadableTo = to;
+    }
+
+    synchronized boolean isReadable(long position, int length) {
+        return position >= unreadableTo || position + length <= unreadableFrom;
+    }
+
     synchronized long modifiedMs() {
         return modifiedMs;
     }

@@ -39,6 +39,9 @@ final class MemoryFileChannel extends FileChannel {
     public int read(ByteBuffer target, long at) throws IOException {
         requireUsable();
         disk.interfere(FileAccess.READ, name);
+        if (!file.isReadable(at, target.remaining())) {
+            throw new IOException("Input/output error");
+        }
         return file.read(target, at);
     }
 

@@ -160,6 +160,7 @@ final class SimulatedNode implements Brokers {
         disk.setTime(world.wallMs());
         directory = LogDirectory.open(disk, LOGS, LogDirectoryOptions.DEFAULT);
         UUID process = incarnation();
+        directory.useLastingNames();
         directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaim -> after(process, RECLAIM_MS, reclaim));
     }
 

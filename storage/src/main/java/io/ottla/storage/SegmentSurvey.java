@@ -1,10 +1,12 @@
 package io.ottla.storage;
 
+import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.compaction.CompactionThrottle;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
+import io.ottla.storage.disk.ReadFailedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -14,9 +16,12 @@ import java.util.Optional;
 
 /**
  * Finds the damage in one segment's file (safety rule R11): batches with a wrong checksum or with offsets that contradict their
- * neighbours, bytes that are no batch, and bytes that cannot be read. It changes nothing. One thread.
+ * neighbours, bytes that are no batch, and bytes that cannot be read. It changes nothing. A start, a check, a repair and a salvage all
+ * judge bytes by it. One thread.
  */
-final class SegmentCheck {
+final class SegmentSurvey {
+    private static final Visitor NOBODY = batch -> {};
+
     /** So far before an intact batch it looks for an earlier one. */
     private static final int SEARCH_BYTES = 2 << 20;
 
@@ -24,7 +29,7 @@ final class SegmentCheck {
     private final FileChannel channel;
     private final long endOffset;
     private final CompactionThrottle pace;
-    private final Visitor visitor;
+    private Optional<IOException> readFailure = Optional.empty();
 
     /** Takes the intact batches. */
     interface Visitor {
@@ -35,13 +40,7 @@ final class SegmentCheck {
     private record Place(int position, long offset) {}
 
     /** {@code endOffset} is the offset behind the segment's last record. */
-    SegmentCheck(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace) {
-        this(segment, channel, endOffset, pace, batch -> {});
-    }
-
-    /** The visitor sees each batch once and in order, unless holes are found. */
-    SegmentCheck(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace, Visitor visitor) {
-        this.visitor = visitor;
+    SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace) {
         this.segment = segment;
         this.channel = channel;
         this.endOffset = endOffset;
@@ -53,37 +52,49 @@ final class SegmentCheck {
         SegmentView segment = view.segment(index);
         OpenFile file = segment.acquire();
         try {
-            return new SegmentCheck(segment, file.channel(), view.endOfRecords(index), pace, visitor)
-                    .findHoles()
+            return new SegmentSurvey(segment, file.channel(), view.endOfRecords(index), pace)
+                    .findHoles(visitor)
                     .isEmpty();
         } finally {
             file.release();
         }
     }
 
-    /** Reads the whole file. Throws only where the process is to blame, as for too many open files. */
-    List<Hole> findHoles() throws IOException {
-        return findHolesFrom(0, segment.baseOffset());
-    }
-
-    /** The same from this position on, where the batch of this offset is due. */
-    List<Hole> findHolesFrom(int position, long offset) throws IOException {
-        List<Hole> holes = new ArrayList<>();
-        Place at = walk(new Place(position, offset), segment.size(), BatchCursor.SCAN_WINDOW);
+    /**
+     * Reads the whole file. The visitor sees each intact batch once and in order. Throws only where the process is to blame, as for too
+     * many open files.
+     */
+    List<DamagedBytes> findHoles(Visitor visitor) throws IOException {
+        List<DamagedBytes> holes = new ArrayList<>();
+        Place at = walk(new Place(0, segment.baseOffset()), segment.size(), BatchCursor.SCAN_WINDOW, visitor);
         while (!isEnd(at, segment.size())) {
             // A large read fails for a bad sector anywhere in it, so the batches before that one are read singly.
-            Place bad = walk(at, Math.min(segment.size(), at.position() + (long) BatchCursor.SCAN_WINDOW), 0);
+            Place bad = walk(at, Math.min(segment.size(), at.position() + (long) BatchCursor.SCAN_WINDOW), 0, visitor);
             if (bad.equals(at)) {
                 Place good = findGoodAfter(bad);
-                holes.add(new Hole(
-                        bad.offset(),
-                        good.offset(),
-                        new Hole.Damage(segment.baseOffset(), bad.position(), good.position())));
+                holes.add(new DamagedBytes(
+                        bad.offset(), good.offset(), segment.baseOffset(), bad.position(), good.position()));
                 bad = good;
             }
-            at = walk(bad, segment.size(), BatchCursor.SCAN_WINDOW);
+            at = walk(bad, segment.size(), BatchCursor.SCAN_WINDOW, visitor);
         }
         return holes;
+    }
+
+    /** The last read that has failed so far. */
+    Optional<IOException> readFailure() {
+        return readFailure;
+    }
+
+    /** Whether a batch with this base offset and the right checksum begins at this position, also past the segment's last offset. */
+    boolean hasBatchAt(int position, long offset) throws IOException {
+        try {
+            BatchCursor cursor = new BatchCursor(channel, position, segment.size(), 0);
+            return cursor.next() && cursor.baseOffset() == offset && cursor.crcMatches();
+        } catch (IOException failure) {
+            throwUnlessDamage(failure);
+            return false;
+        }
     }
 
     /** Reads the batches that begin in this range, and returns whether they are intact. */
@@ -98,20 +109,20 @@ final class SegmentCheck {
             return false;
         }
         Place from = new Place(start, Math.min(first.baseOffset(), endOffset - 1));
-        return isEnd(walk(from, start + length, Math.min(length, BatchCursor.SCAN_WINDOW)), start + length);
+        return isEnd(walk(from, start + length, Math.min(length, BatchCursor.SCAN_WINDOW), NOBODY), start + length);
     }
 
-    /** What follows the last record is the stump of a shortened file. */
+    /** What follows the last record is a partial batch of a shortened file. */
     private boolean isEnd(Place place, long limit) {
         return place.position() >= limit || place.offset() >= endOffset;
     }
 
     /** Passes the intact batches that begin below the limit. */
-    private Place walk(Place from, long limit, int windowBytes) throws IOException {
+    private Place walk(Place from, long limit, int windowBytes, Visitor visitor) throws IOException {
         Place at = from;
         BatchCursor cursor = new BatchCursor(channel, from.position(), segment.size(), windowBytes);
         try {
-            while (!isEnd(at, limit) && cursor.next() && cursor.fits(at.offset(), endOffset) && cursor.crcMatches()) {
+            while (!isEnd(at, limit) && isNextIntact(cursor, at.offset())) {
                 visitor.visit(cursor);
                 pace.moved(cursor.sizeInBytes());
                 at = new Place(cursor.position() + cursor.sizeInBytes(), cursor.lastOffset() + 1);
@@ -120,6 +131,14 @@ final class SegmentCheck {
             throwUnlessDamage(failure);
         }
         return at;
+    }
+
+    /** An index cannot name an offset that lies further from the segment's first than the largest int. */
+    private boolean isNextIntact(BatchCursor cursor, long leastOffset) throws IOException {
+        return cursor.next()
+                && cursor.fits(leastOffset, endOffset)
+                && cursor.lastOffset() - segment.baseOffset() <= Integer.MAX_VALUE
+                && cursor.crcMatches();
     }
 
     /** The first intact batch behind a damaged one, or the segment's end. */
@@ -148,8 +167,7 @@ final class SegmentCheck {
     private int indexedAfter(int position) throws IOException {
         try {
             return segment.indexedAfter(position);
-        } catch (IOException failure) {
-            throwUnlessDamage(failure);
+        } catch (ReadFailedException unreadableIndex) {
             return segment.size();
         }
     }
@@ -157,7 +175,7 @@ final class SegmentCheck {
     private Optional<Place> goodAt(int position, Place bad) throws IOException {
         try {
             BatchCursor cursor = new BatchCursor(channel, position, segment.size(), 0);
-            return cursor.next() && cursor.fits(bad.offset() + 1, endOffset) && cursor.crcMatches()
+            return isNextIntact(cursor, bad.offset() + 1)
                     ? Optional.of(new Place(position, cursor.baseOffset()))
                     : Optional.empty();
         } catch (IOException failure) {
@@ -183,7 +201,7 @@ final class SegmentCheck {
             long offset = BatchHeader.baseOffset(bytes, at);
             if (offset > bad.offset() && offset < good.offset() && BatchHeader.magic(bytes, at) == BatchHeader.MAGIC) {
                 Place candidate = new Place(first + at, offset);
-                Place reached = walk(candidate, good.position(), 0);
+                Place reached = walk(candidate, good.position(), 0, NOBODY);
                 if (reached.position() == good.position() && reached.offset() <= good.offset()) {
                     return candidate;
                 }
@@ -192,9 +210,10 @@ final class SegmentCheck {
         return good;
     }
 
-    private static void throwUnlessDamage(IOException failure) throws IOException {
+    private void throwUnlessDamage(IOException failure) throws IOException {
         if (DiskErrors.isOfTheProcess(failure)) {
             throw failure;
         }
+        readFailure = Optional.of(failure);
     }
 }

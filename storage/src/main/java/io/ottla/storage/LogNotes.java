@@ -1,0 +1,268 @@
+package io.ottla.storage;
+
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.Disk;
+import io.ottla.storage.disk.DiskErrors;
+import io.ottla.storage.disk.DiskWatch;
+import io.ottla.storage.disk.Io;
+import io.ottla.storage.disk.LastingNames;
+import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.disk.StorageException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a log stores beside Kafka's files (safety rule P5). From level 5 it is one file, in which every part but the first and the last is optional:
+ *
+ * <pre>
+ * version 1
+ * start 0 ...        the lines of {@link SegmentNotes}
+ * copied 3 120 7 51  {@link CopiedGaps}
+ * unforced-cut       see {@link UnforcedCut}
+ * end 2771840183     the checksum of the lines before
+ * </pre>
+ *
+ * Below level 5 each part has a file of its own, which versions that do not keep it true delete as temporary. Such a file overrules the
+ * same part of the new one. The log's single writer makes all changes but {@link #migrate}.
+ */
+final class LogNotes {
+    static final String NAME = "log-notes";
+    static final String OLD_SEGMENTS = "sealed-segments" + AtomicFile.TEMPORARY;
+    static final String OLD_GAPS = "copied-gaps" + AtomicFile.TEMPORARY;
+    static final String OLD_CUT = "unforced-cut" + AtomicFile.TEMPORARY;
+    static final List<String> OLD_NAMES = List.of(OLD_SEGMENTS, OLD_GAPS, OLD_CUT);
+
+    private static final String VERSION = "version 1\n";
+    private static final String COPIED = "copied ";
+    private static final String CUT = "unforced-cut\n";
+    private static final Pattern END = Pattern.compile("(?m)^end ?(\\d*)\n\\z");
+
+    private final Disk disk;
+    private final LastingNames names;
+    private final Path directory;
+    private volatile Content content = Content.EMPTY;
+    private volatile boolean hasOldFiles;
+    private boolean isMigrated;
+    private boolean closed;
+
+    private record Content(@Nullable SegmentNotes segments, CopiedGaps gaps, boolean hasCut) {
+        static final Content EMPTY = new Content(null, CopiedGaps.NONE, false);
+
+        /** An older or empty file does no harm unless it lacks a gap or a hole. */
+        boolean needsFsync() {
+            return !gaps.equals(CopiedGaps.NONE) || (segments != null && segments.hasExceptions());
+        }
+    }
+
+    /** Reads the notes of this folder. A part that a power failure has cut short or zeroed counts as missing. */
+    LogNotes(LogContext context, Path directory) throws IOException {
+        this.disk = context.disk();
+        this.names = context.names();
+        this.directory = directory;
+        isMigrated = exists(NAME);
+        hasOldFiles = OLD_NAMES.stream().anyMatch(this::exists);
+        Content lasting = isMigrated ? parse(NAME) : Content.EMPTY;
+        content = new Content(
+                exists(OLD_SEGMENTS) ? parse(OLD_SEGMENTS).segments() : lasting.segments(),
+                exists(OLD_GAPS) ? readOldGaps() : lasting.gaps(),
+                exists(OLD_CUT) || lasting.hasCut());
+    }
+
+    /** Empty for a log from Kafka or an older version, and for one that has never had a second segment. */
+    Optional<SegmentNotes> segments() {
+        return Optional.ofNullable(content.segments());
+    }
+
+    CopiedGaps gaps() {
+        return content.gaps();
+    }
+
+    boolean hasUnforcedCut() {
+        return content.hasCut();
+    }
+
+    /** Whether something else has deleted the notes of the segments. */
+    synchronized boolean isMissing() {
+        return content.segments() != null && !exists(NAME) && !exists(OLD_SEGMENTS);
+    }
+
+    synchronized void setSegments(SegmentNotes segments) throws IOException {
+        store(
+                new Content(segments, content.gaps(), content.hasCut()),
+                () -> write(OLD_SEGMENTS, segments.text(), segments.hasExceptions()));
+    }
+
+    /** As {@link #setSegments}, and no power failure undoes it. */
+    void setSegmentsDurably(SegmentNotes segments) throws IOException {
+        setSegments(segments);
+        disk.syncDirectory(directory);
+    }
+
+    /** It needs no room (safety rule R13): on a full disk the other parts go too. */
+    synchronized void forgetSegments() throws IOException {
+        if (content.segments() == null && !hasOldFiles && !isMigrated) {
+            return;
+        }
+        try {
+            store(new Content(null, content.gaps(), content.hasCut()), () -> delete(OLD_SEGMENTS));
+        } catch (IOException failure) {
+            DiskErrors.throwUnlessOutOfSpace(failure);
+            delete(NAME);
+            content = Content.EMPTY;
+        }
+    }
+
+    /** No power failure undoes a new gap. */
+    synchronized void setGaps(CopiedGaps gaps) throws IOException {
+        boolean isNone = gaps.equals(CopiedGaps.NONE);
+        store(new Content(content.segments(), gaps, content.hasCut()), () -> {
+            if (isNone) {
+                delete(OLD_GAPS);
+            } else {
+                AtomicFile.replace(disk, directory.resolve(OLD_GAPS), StandardCharsets.UTF_8.encode(gaps.line()), true);
+            }
+        });
+        if (!isNone) {
+            disk.syncDirectory(directory);
+        }
+    }
+
+    /** On a full disk {@link #hasUnforcedCut} may stay as it is. */
+    synchronized void setUnforcedCut(boolean hasCut) throws IOException {
+        DiskWatch.Change mark =
+                () -> disk.open(directory.resolve(OLD_CUT), Disk.Mode.CREATE).close();
+        try {
+            if (hasCut != content.hasCut()) {
+                store(new Content(content.segments(), content.gaps(), hasCut), hasCut ? mark : () -> delete(OLD_CUT));
+            }
+        } catch (IOException failure) {
+            DiskErrors.throwUnlessOutOfSpace(failure);
+        }
+    }
+
+    /** Replaces the old files by the one of level 5, and returns whether there were any. From any thread, once that level is in force. */
+    boolean migrate() throws IOException {
+        if (!hasOldFiles) {
+            return false;
+        }
+        synchronized (this) {
+            if (!closed) {
+                writeLasting(content);
+            }
+            return !closed;
+        }
+    }
+
+    /** Ends {@link #migrate}, because the folder may be deleted or opened again. */
+    synchronized void close() {
+        closed = true;
+    }
+
+    private void store(Content next, DiskWatch.Change inOldForm) throws IOException {
+        if (isMigrated || (names.areUsed() && !hasOldFiles)) {
+            writeLasting(next);
+        } else {
+            hasOldFiles = true;
+            inOldForm.run();
+        }
+        content = next;
+    }
+
+    private void writeLasting(Content next) throws IOException {
+        if (next.equals(Content.EMPTY)) {
+            delete(NAME);
+        } else {
+            String segments = next.segments() == null ? "" : next.segments().text();
+            String gaps = next.gaps().equals(CopiedGaps.NONE)
+                    ? ""
+                    : COPIED + next.gaps().line();
+            write(NAME, VERSION + segments + gaps + (next.hasCut() ? CUT : ""), hasOldFiles || next.needsFsync());
+        }
+        isMigrated = true;
+        if (hasOldFiles) {
+            disk.syncDirectory(directory);
+            for (String name : OLD_NAMES) {
+                delete(name);
+            }
+            // An old file that came back would overrule later changes.
+            disk.syncDirectory(directory);
+            hasOldFiles = false;
+        }
+    }
+
+    private void write(String name, String lines, boolean forces) throws IOException {
+        String text = lines + "end " + checksum(lines) + "\n";
+        AtomicFile.replace(disk, directory.resolve(name), StandardCharsets.UTF_8.encode(text), forces);
+    }
+
+    private Content parse(String name) throws IOException {
+        String text = read(name);
+        Matcher end = END.matcher(text);
+        if (!end.find() || text.indexOf(0) >= 0) {
+            return Content.EMPTY;
+        }
+        String body = text.substring(0, end.start());
+        boolean intact = end.group(1).equals(checksum(body));
+        if (intact && name.equals(NAME) && !body.startsWith(VERSION)) {
+            throw new StorageException(
+                    directory.resolve(name) + ": a newer version has written this file; start that version");
+        }
+        List<String[]> segmentLines = new ArrayList<>();
+        CopiedGaps gaps = CopiedGaps.NONE;
+        for (String line : body.lines().skip(name.equals(NAME) ? 1 : 0).toList()) {
+            if (line.startsWith(COPIED)) {
+                gaps = CopiedGaps.parse(line.substring(COPIED.length()) + "\n");
+            } else if (!CUT.equals(line + "\n")) {
+                segmentLines.add(line.split(" "));
+            }
+        }
+        try {
+            SegmentNotes segments = segmentLines.isEmpty() ? null : SegmentNotes.parse(segmentLines);
+            return new Content(
+                    intact || segments == null ? segments : segments.withoutBytes(), gaps, body.endsWith(CUT));
+        } catch (NumberFormatException | IndexOutOfBoundsException damaged) {
+            return new Content(null, gaps, body.endsWith(CUT));
+        }
+    }
+
+    private CopiedGaps readOldGaps() throws IOException {
+        try {
+            return CopiedGaps.parse(read(OLD_GAPS));
+        } catch (ReadFailedException unreadable) {
+            return CopiedGaps.NONE;
+        }
+    }
+
+    private String read(String name) throws IOException {
+        try {
+            return StandardCharsets.UTF_8
+                    .decode(Io.readFile(disk, directory.resolve(name)))
+                    .toString();
+        } catch (NoSuchFileException deletedMeanwhile) {
+            return "";
+        }
+    }
+
+    static String checksum(String text) {
+        CRC32C crc = new CRC32C();
+        crc.update(text.getBytes(StandardCharsets.UTF_8));
+        return Long.toString(crc.getValue());
+    }
+
+    private boolean exists(String name) {
+        return disk.exists(directory.resolve(name));
+    }
+
+    private void delete(String name) throws IOException {
+        disk.delete(directory.resolve(name));
+    }
+}
