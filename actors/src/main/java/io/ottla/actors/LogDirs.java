@@ -18,6 +18,9 @@ public interface LogDirs {
     /** Whether every directory that has not failed is stalled (safety rule M11). Asks no disk. */
     boolean allStalled();
 
+    /** Whether they are all stalled by a call that has not returned, and not only slow. Asks no disk. */
+    boolean allHang();
+
     /** The threads that read for clients in this directory, or in any if it is unknown. */
     Executor reads(@Nullable Path directory);
 

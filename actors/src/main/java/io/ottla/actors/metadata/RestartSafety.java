@@ -53,6 +53,27 @@ public final class RestartSafety {
         return voters.contains(broker) && others < voters.size() - 1 && others <= voters.size() / 2;
     }
 
+    /**
+     * Whether other brokers do this broker's work: they lead a partition that it should lead or copy, and it leads none that another
+     * could take over.
+     */
+    public static boolean hasGivenWay(MetadataImage image, int broker) {
+        return matching(
+                                image,
+                                (topic, partition) -> partition.leader() == broker
+                                        && partition.isr().size() > 1)
+                        .isEmpty()
+                && !matching(image, (topic, partition) -> isReplaced(partition, broker))
+                        .isEmpty();
+    }
+
+    private static boolean isReplaced(PartitionImage partition, int broker) {
+        int rank = partition.replicas().indexOf(broker);
+        return partition.hasLeader()
+                && partition.leader() != broker
+                && (rank == 0 || (rank > 0 && !partition.isr().contains(broker)));
+    }
+
     private static List<TopicPartition> matching(MetadataImage image, BiPredicate<String, PartitionImage> condition) {
         return image.topics().all().stream()
                 .flatMap(topic -> topic.partitions().stream()

@@ -37,6 +37,7 @@ final class DirectoryWork implements WarningSource {
 
     private final Slowness slowness = new Slowness();
     private volatile @Nullable Finding stall;
+    private volatile boolean hangs;
 
     DirectoryWork(LogDirectory directory) {
         this.directory = directory;
@@ -51,16 +52,21 @@ final class DirectoryWork implements WarningSource {
     boolean findStall(long elapsedMs, long stallMs) {
         Optional<DiskWatch.Waiting> longest = directory.watch().look(elapsedMs);
         Optional<Finding> slow = slowness.look(longest, elapsedMs, stallMs).map(call -> slow(call, stallMs));
-        stall = longest.filter(call -> call.waitedMs() >= stallMs)
-                .map(this::stalled)
-                .or(() -> slow)
-                .orElse(null);
+        Optional<Finding> hung =
+                longest.filter(call -> call.waitedMs() >= stallMs).map(this::stalled);
+        hangs = hung.isPresent();
+        stall = hung.or(() -> slow).orElse(null);
         return isStalled();
     }
 
     /** Whether the last look found a stall. */
     boolean isStalled() {
         return stall != null;
+    }
+
+    /** Whether that stall is one call that has not returned. */
+    boolean hangs() {
+        return hangs;
     }
 
     void checkpoint() {

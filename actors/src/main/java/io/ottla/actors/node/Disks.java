@@ -378,6 +378,13 @@ public final class Disks implements AutoCloseable {
                         .allMatch(disk -> disk.hasFailed() || disk.work().isStalled());
     }
 
+    /** Whether every directory that has not failed has a call that does not return; from any thread. */
+    boolean allHang() {
+        return !allFailed()
+                && disks.stream()
+                        .allMatch(disk -> disk.hasFailed() || disk.work().hangs());
+    }
+
     /** Whether some directory is offline. */
     public boolean anyFailed() {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);

@@ -41,6 +41,11 @@ final class LogDirsOfNode implements LogDirs {
     }
 
     @Override
+    public boolean allHang() {
+        return disks.allHang();
+    }
+
+    @Override
     public Executor reads(@Nullable Path directory) {
         return disks.reads(directory);
     }

@@ -24,6 +24,11 @@ public record TestLogDirs(
     }
 
     @Override
+    public boolean allHang() {
+        return false;
+    }
+
+    @Override
     public boolean allStalled() {
         return false;
     }

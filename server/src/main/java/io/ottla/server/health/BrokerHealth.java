@@ -66,7 +66,7 @@ public final class BrokerHealth implements HealthCheck {
                 || broker.metadata().image().liveNode(broker.nodeId()).isEmpty()) {
             return Health.notReady("opening its logs, or waiting for the controller");
         }
-        if (broker.logDirs().allStalled()) {
+        if (broker.logDirs().allHang() || isSlowAndReplaced()) {
             return Health.notReady("all log directories are stalled");
         }
         int isolated = broker.partitions().isolatedLeaders();
@@ -75,6 +75,12 @@ public final class BrokerHealth implements HealthCheck {
         }
         int behind = stillCatchingUp();
         return behind == 0 ? Health.ready() : Health.notReady("replicas that are still catching up: " + behind);
+    }
+
+    /** If all nodes have slow disks, the controller moves nothing, and they stay ready (safety rule M11). */
+    private boolean isSlowAndReplaced() {
+        return broker.logDirs().allStalled()
+                && RestartSafety.hasGivenWay(broker.metadata().image(), broker.nodeId());
     }
 
     private synchronized int stillCatchingUp() {

@@ -67,6 +67,21 @@ class RestartSafetyTest {
         assertThat(dependingOnFirst(Clusters.inSync(moving, "orders", 1, 2, 3))).isEmpty();
     }
 
+    @Test
+    void aBrokerHasGivenWayOnceOthersDoAllThatTheyCanOfItsWork() {
+        MetadataImage leading = Clusters.with(healthy, "orders", 1, List.of(THREE));
+        MetadataImage outOfSync = Clusters.inSync(leading, "orders", 1, 3);
+
+        assertThat(RestartSafety.hasGivenWay(leading, 1)).isFalse();
+        assertThat(RestartSafety.hasGivenWay(leading, 2)).isFalse();
+        assertThat(RestartSafety.hasGivenWay(leading, 4)).isFalse();
+        assertThat(RestartSafety.hasGivenWay(outOfSync, 2)).isTrue();
+        assertThat(RestartSafety.hasGivenWay(Clusters.with(outOfSync, "sole", 2, List.of(List.of(2))), 2))
+                .isTrue();
+        assertThat(RestartSafety.hasGivenWay(Clusters.with(outOfSync, "shared", 2, List.of(List.of(2, 3))), 2))
+                .isFalse();
+    }
+
     private static List<TopicPartition> dependingOnFirst(MetadataImage image) {
         return RestartSafety.dependingOn(image, 1, topic -> 2);
     }
