@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -132,6 +133,13 @@ public final class DirectoryCheckpoints {
         logStarts.remove(partition);
         highWatermarks.remove(partition);
         cleanedUnwritten |= cleaned.remove(partition) != null;
+    }
+
+    /** Forgets the logs whose folders are gone. A folder that is moved here later may hold another log of the same name. */
+    public synchronized void forgetAllBut(Set<TopicPartition> present) {
+        Stream.of(recoveryPoints, logStarts, highWatermarks)
+                .forEach(offsets -> offsets.keySet().retainAll(present));
+        cleanedUnwritten |= cleaned.keySet().retainAll(present);
     }
 
     /** As {@link #forget}, of the files, too: another log of this name is about to begin. */

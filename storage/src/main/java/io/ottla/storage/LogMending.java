@@ -118,7 +118,7 @@ final class LogMending {
     }
 
     private static void overwrite(Segment segment, ByteBuffer bytes, int position) throws IOException {
-        OpenFile file = segment.log().acquire();
+        OpenFile file = segment.log().acquireToWrite();
         try {
             Io.writeFully(file.channel(), bytes, position);
         } finally {

@@ -132,7 +132,7 @@ public final class LogRepair {
         try {
             file = segment.acquire();
         } catch (StorageException unopened) {
-            if (DiskErrors.isShortage(unopened)) {
+            if (DiskErrors.isShortage(unopened) || DiskErrors.isDenied(unopened)) {
                 throw unopened;
             }
             return whole;

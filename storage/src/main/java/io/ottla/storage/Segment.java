@@ -180,7 +180,7 @@ final class Segment {
             throw new StorageException(log.path() + ": " + batches.remaining()
                     + " more bytes do not fit behind position " + size + "; a segment holds less than 2 GiB");
         }
-        OpenFile open = log.acquire();
+        OpenFile open = log.acquireToWrite();
         try {
             Io.writeFully(open.channel(), batches.duplicate(), size);
         } finally {
@@ -272,7 +272,7 @@ final class Segment {
 
     /** Cuts the log file; what is above counts no more. The indexes are not touched. */
     void cutTo(int bytes) throws IOException {
-        OpenFile open = log.acquire();
+        OpenFile open = log.acquireToWrite();
         try {
             open.channel().truncate(bytes);
         } finally {

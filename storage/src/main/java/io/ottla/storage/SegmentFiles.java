@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import java.io.IOException;
@@ -81,5 +82,10 @@ public final class SegmentFiles {
                 }
             }
         }
+    }
+
+    /** The files of a log's folder, without the subfolders that people have put there. */
+    static List<DirectoryEntry> list(Disk disk, Path directory) throws IOException {
+        return disk.list(directory).stream().filter(entry -> !entry.directory()).toList();
     }
 }

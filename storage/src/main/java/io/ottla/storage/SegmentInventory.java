@@ -37,7 +37,7 @@ final class SegmentInventory {
     static SegmentInventory read(LogContext context, Path directory) throws IOException {
         new SwapRecovery(context.disk(), directory).run();
         SegmentInventory inventory = new SegmentInventory(context, directory);
-        for (DirectoryEntry entry : context.disk().list(directory)) {
+        for (DirectoryEntry entry : SegmentFiles.list(context.disk(), directory)) {
             boolean temporary =
                     entry.name().endsWith(AtomicFile.TEMPORARY) && !LogNotes.OLD_NAMES.contains(entry.name());
             Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());
@@ -58,7 +58,7 @@ final class SegmentInventory {
     /** As {@link #read}, and changes nothing. */
     static SegmentInventory list(LogContext context, Path directory) throws IOException {
         SegmentInventory inventory = new SegmentInventory(context, directory);
-        context.disk().list(directory).forEach(inventory::add);
+        SegmentFiles.list(context.disk(), directory).forEach(inventory::add);
         return inventory;
     }
 

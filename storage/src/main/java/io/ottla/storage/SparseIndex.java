@@ -104,7 +104,7 @@ final class SparseIndex {
         for (int i = 0; i < entries.pending(); i++) {
             putEntry(bytes, entries.keys()[i], entries.values()[i]);
         }
-        OpenFile open = file.acquire();
+        OpenFile open = file.acquireToWrite();
         try {
             Io.writeFully(open.channel(), bytes.flip(), (long) entries.inFile() * entryBytes);
         } finally {
@@ -184,7 +184,7 @@ final class SparseIndex {
             entries = IndexEntries.inFile(0);
             return;
         }
-        OpenFile open = file.acquire();
+        OpenFile open = file.acquireToWrite();
         try {
             open.channel().truncate((long) count * entryBytes);
         } finally {

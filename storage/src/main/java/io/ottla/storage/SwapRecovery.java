@@ -27,8 +27,9 @@ final class SwapRecovery {
     /** Leaves no file of a compaction in the folder. */
     void run() throws IOException {
         Set<Long> finished = new TreeSet<>();
-        List<String> names =
-                disk.list(directory).stream().map(DirectoryEntry::name).toList();
+        List<String> names = SegmentFiles.list(disk, directory).stream()
+                .map(DirectoryEntry::name)
+                .toList();
         for (String name : names) {
             SegmentFiles.offset(name, SegmentFiles.LOG + SegmentFiles.SWAP).ifPresent(finished::add);
         }

@@ -69,7 +69,7 @@ public final class TransactionIndex {
                 .putLong(transaction.lastOffset())
                 .putLong(transaction.lastStableOffset())
                 .flip();
-        OpenFile open = file.acquire();
+        OpenFile open = file.acquireToWrite();
         try {
             Io.writeFully(open.channel(), bytes, (long) count * ENTRY_BYTES);
         } finally {
@@ -109,7 +109,7 @@ public final class TransactionIndex {
         if (entries == count) {
             return;
         }
-        OpenFile open = file.acquire();
+        OpenFile open = file.acquireToWrite();
         try {
             open.channel().truncate((long) entries * ENTRY_BYTES);
         } finally {

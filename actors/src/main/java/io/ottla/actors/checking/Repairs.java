@@ -11,6 +11,7 @@ import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Hole;
 import io.ottla.storage.LogRepair;
 import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -34,6 +35,11 @@ final class Repairs {
     /** Readers may go on failing for a reason that no check finds. */
     private static final long AFTER_FALSE_ALARM_MS = 30_000;
 
+    private static final long AFTER_DENIAL_MS = 2_000;
+
+    /** Reading damaged files again takes at most this fraction of the time. */
+    private static final int PAUSES_PER_RECHECK = 10;
+
     private final int nodeId;
     private final PartitionRegistry partitions;
     private final MetadataCache metadata;
@@ -48,7 +54,7 @@ final class Repairs {
     /** This leader has served the records below the offset, and then failed to. */
     private record Lacking(int leader, long offset) {}
 
-    private record Retry(long pauseMs, long dueMs) {}
+    private record Retry(long pauseMs, long dueMs, long recheckMs) {}
 
     Repairs(int nodeId, PartitionRegistry partitions, MetadataCache metadata, OtherReplicas others, CheckTools tools) {
         this.nodeId = nodeId;
@@ -69,9 +75,10 @@ final class Repairs {
                 replica.view() == null || !replica.work().compaction().isFailing());
         List<Runnable> jobs = new ArrayList<>();
         for (PartitionHandle replica : partitions.all()) {
-            OptionalLong suspect = replica.work().takeSuspect();
-            if (suspect.isPresent() && !calmUntilMs.containsKey(replica)) {
-                jobs.add(guarded(replica, () -> checkSuspect(replica, suspect.getAsLong())));
+            if (!calmUntilMs.containsKey(replica)) {
+                replica.work()
+                        .takeSuspect()
+                        .ifPresent(offset -> jobs.add(guarded(replica, () -> checkSuspect(replica, offset))));
             }
             if (replica.work().compaction().isFailing() && replica.view() != null && failedToCompact.add(replica)) {
                 jobs.add(guarded(
@@ -112,9 +119,20 @@ final class Repairs {
     private void checkSuspect(PartitionHandle replica, long offset) {
         List<Hole> before = CheckTools.holes(replica);
         calmUntilMs.put(replica, Uptime.ms() + AFTER_FALSE_ALARM_MS);
-        tools.check(replica, offset, tools.pace(BYTES_PER_SECOND));
-        tools.repair(replica, tools.pace(BYTES_PER_SECOND))
-                .ifPresent(repair -> checkAll(replica, repair.findUnreadableIndexes()));
+        try {
+            tools.check(replica, offset, tools.pace(BYTES_PER_SECOND));
+            tools.repair(replica, tools.pace(BYTES_PER_SECOND))
+                    .ifPresent(repair -> checkAll(replica, repair.findUnreadableIndexes()));
+        } catch (StorageException failure) {
+            if (!DiskErrors.isDenied(failure)) {
+                throw failure;
+            }
+            replica.work().reading().failed(failure);
+            replica.work().suspect(offset);
+            calmUntilMs.put(replica, Uptime.ms() + AFTER_DENIAL_MS);
+            return;
+        }
+        replica.work().reading().succeeded();
         if (!CheckTools.holes(replica).equals(before)) {
             calmUntilMs.remove(replica);
         }
@@ -128,10 +146,15 @@ final class Repairs {
     private void repair(PartitionHandle replica) {
         Retry last = retries.get(replica);
         long pauseMs = RETRIES.nextMs(last == null ? 0 : last.pauseMs());
-        retries.put(replica, new Retry(pauseMs, Uptime.ms() + pauseMs));
-        if (last == null) {
+        long beganMs = Uptime.ms();
+        long recheckMs = last == null ? beganMs : last.recheckMs();
+        retries.put(replica, new Retry(pauseMs, beganMs + pauseMs, recheckMs));
+        if (beganMs >= recheckMs) {
             // The file may have been put back since the damage was noted.
             checkAll(replica, damagedSegments(replica));
+            retries.put(
+                    replica,
+                    new Retry(pauseMs, beganMs + pauseMs, beganMs + PAUSES_PER_RECHECK * (Uptime.ms() - beganMs)));
         }
         if (replica.logConfig().filter(config -> !config.isCompacted()).isPresent()) {
             tools.repair(replica, tools.pace(BYTES_PER_SECOND)).ifPresent(repair -> fill(replica, repair));

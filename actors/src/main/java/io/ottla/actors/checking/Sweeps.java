@@ -35,6 +35,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
             tools.check(replica, base, pace);
         } catch (StorageException failure) {
             LOG.warn("{}: cannot check the segment {}", replica.id().topicPartition(), base, failure);
+            replica.work().suspect(base);
         }
     }
 

@@ -19,6 +19,7 @@ public final class ReplicaWork {
     public static final long NO_PROOF = -1;
 
     private final WorkWatch opening = new WorkWatch();
+    private final WorkWatch reading = new WorkWatch();
     private final WorkWatch flush = new WorkWatch();
     private final WorkWatch retention = new WorkWatch();
     private final WorkWatch compaction = new WorkWatch();
@@ -78,6 +79,11 @@ public final class ReplicaWork {
         wholeSource = node;
     }
 
+    /** Fails while the node lacks the permission to read a file of the open log. */
+    public WorkWatch reading() {
+        return reading;
+    }
+
     /** Watches the fsyncs of the log. */
     public WorkWatch flush() {
         return flush;
@@ -112,7 +118,9 @@ public final class ReplicaWork {
 
     /** Reports the jobs that are in trouble, as a {@link WarningSource} does. */
     public void look(TopicPartition partition, long nowMs, Consumer<Finding> found) {
-        opening.finding(WarningKind.OFFLINE_REPLICA, partition, nowMs).ifPresent(found);
+        opening.finding(WarningKind.OFFLINE_REPLICA, partition, nowMs)
+                .or(() -> reading.finding(WarningKind.OFFLINE_REPLICA, partition, nowMs))
+                .ifPresent(found);
         rebuild.finding(WarningKind.TIERED_STORAGE, partition, nowMs).ifPresent(found);
         flush.finding(WarningKind.FLUSH, partition, nowMs).ifPresent(found);
         retention.finding(WarningKind.RETENTION, partition, nowMs).ifPresent(found);

@@ -62,6 +62,7 @@ final class DiskOfNode implements AutoCloseable {
         this.rounds = new FlushRounds(writeAhead);
         this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
+        directory.leftOver().forEach(this::execute);
     }
 
     int number() {

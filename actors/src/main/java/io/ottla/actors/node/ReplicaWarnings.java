@@ -7,6 +7,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.StalledFollower;
+import io.ottla.storage.Hole;
+import io.ottla.storage.LogView;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -21,10 +23,7 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                 found.accept(Finding.of(
                         WarningKind.DAMAGED_REPLICA,
                         replica.id().topicPartition(),
-                        view.log().holes().get(0).describe()
-                                + (replica.needsCopy()
-                                        ? "; the log is copied again once an intact replica is in sync"
-                                        : "; they are copied from any replica that has them"),
+                        view.log().holes().get(0).describe() + remedy(replica, view.log()),
                         0));
             }
         }
@@ -44,6 +43,17 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                     "following node " + follower.leader() + ": " + follower.reason(),
                     follower.duration().toMillis()));
         }
+    }
+
+    private static String remedy(PartitionHandle replica, LogView log) {
+        String copy = replica.needsCopy()
+                ? "; the log is copied again once an intact replica is in sync"
+                : "; they are copied from any replica that has them";
+        Hole first = log.holes().get(0);
+        return first instanceof Hole.MissingRange && first.from() <= log.logStartOffset()
+                ? copy + "; if they were deleted on purpose, run: ottla topic delete-records "
+                        + replica.id().topic() + ":" + replica.id().partition() + " --before-offset " + first.to()
+                : copy;
     }
 
     private String strays(Path directory) {

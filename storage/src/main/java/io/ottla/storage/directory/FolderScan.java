@@ -1,5 +1,6 @@
 package io.ottla.storage.directory;
 
+import io.ottla.storage.Deletion;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionMetadataFile;
@@ -25,6 +26,7 @@ final class FolderScan {
     private final LogContext context;
     private final boolean cleanBefore;
     private final List<FoundLog> logs = new ArrayList<>();
+    private final List<Deletion> leftOver = new ArrayList<>();
     private final Set<TopicPartition> neverFlushed = new HashSet<>();
 
     FolderScan(LogDirectory directory, LogContext context, boolean cleanBefore) {
@@ -50,10 +52,23 @@ final class FolderScan {
         return Set.copyOf(neverFlushed);
     }
 
+    /** See {@link LogDirectory#leftOver}. */
+    List<Deletion> leftOver() {
+        return List.copyOf(leftOver);
+    }
+
+    private void deleteOrLeave(Path folder) {
+        try {
+            directory.deleteFolder(folder);
+        } catch (IOException failure) {
+            leftOver.add(directory.deletionOf(folder));
+        }
+    }
+
     private void findOrFinishOff(String name) throws IOException {
         Path folder = context.root().resolve(name);
         if (PartitionFolder.isDeleted(name)) {
-            directory.deleteFolder(folder);
+            deleteOrLeave(folder);
             return;
         }
         if (PartitionFolder.isCutTail(name)) {
@@ -83,7 +98,6 @@ final class FolderScan {
             logs.add(new FoundLog(partition.get(), topicId.get(), folder));
             return;
         }
-        context.checkpoints().forget(partition.get());
         directory.strays().keep(partition.get(), folder);
     }
 

@@ -206,14 +206,7 @@ public final class FutureLogs {
     }
 
     private Deletion deletion(Path folder) {
-        Path doomed = doomed(folder);
-        return new Deletion(folder.toString(), 0, () -> {
-            try {
-                directory.deleteFolder(doomed);
-            } catch (IOException failure) {
-                throw new StorageException(doomed + ": cannot be deleted", failure);
-            }
-        });
+        return directory.deletionOf(doomed(folder));
     }
 
     /** The folder under a name that nobody goes on with, if it can be renamed. */

@@ -12,6 +12,7 @@ import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.DiskReserve;
@@ -21,8 +22,8 @@ import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> neverFlushed;
+    private final List<Deletion> leftOver;
     private final Object checking = new Object();
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
@@ -88,6 +90,8 @@ public final class LogDirectory implements AutoCloseable {
         scan.run();
         scan.logs().forEach(log -> found.put(log.partition(), log));
         this.neverFlushed = scan.neverFlushed();
+        this.leftOver = scan.leftOver();
+        checkpoints.forgetAllBut(found.keySet());
         if (!cleanBefore) {
             unchecked.addAll(found.keySet());
         }
@@ -137,6 +141,11 @@ public final class LogDirectory implements AutoCloseable {
     /** The partitions whose {@code partition.metadata} a power failure tore before their first flush. They were set aside when this was opened. */
     public Set<TopicPartition> neverFlushed() {
         return neverFlushed;
+    }
+
+    /** The deletions from before the start that failed again when this was opened. */
+    public List<Deletion> leftOver() {
+        return leftOver;
     }
 
     /** Where the intact batches of a log that is not open end; -1 if that cannot be read. */
@@ -436,7 +445,11 @@ public final class LogDirectory implements AutoCloseable {
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition cannot be deleted", failure);
         }
-        return new Deletion(folder.toString(), 0, () -> {
+        return deletionOf(doomed);
+    }
+
+    Deletion deletionOf(Path doomed) {
+        return new Deletion(doomed.toString(), 0, () -> {
             try {
                 deleteFolder(doomed);
             } catch (IOException failure) {
@@ -445,11 +458,14 @@ public final class LogDirectory implements AutoCloseable {
         });
     }
 
+    /** Deletes subfolders too, but not what a symbolic link among the entries points to. */
     void deleteFolder(Path folder) throws IOException {
-        List<Path> files = new ArrayList<>();
-        context.disk().list(folder).forEach(entry -> files.add(folder.resolve(entry.name())));
-        for (Path file : files) {
-            context.disk().delete(file);
+        for (DirectoryEntry entry : context.disk().list(folder)) {
+            try {
+                context.disk().delete(folder.resolve(entry.name()));
+            } catch (DirectoryNotEmptyException subfolder) {
+                deleteFolder(folder.resolve(entry.name()));
+            }
         }
         context.disk().delete(folder);
     }

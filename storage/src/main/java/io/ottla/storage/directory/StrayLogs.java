@@ -103,7 +103,8 @@ public final class StrayLogs {
         try {
             // What was never flushed was promised to nobody.
             boolean empty = context.disk().list(folder).stream()
-                    .noneMatch(entry -> entry.name().endsWith(SegmentFiles.LOG) && entry.bytes() > 0);
+                    .noneMatch(entry ->
+                            entry.directory() || (entry.name().endsWith(SegmentFiles.LOG) && entry.bytes() > 0));
             if (empty) {
                 directory.deleteFolder(folder);
                 return;

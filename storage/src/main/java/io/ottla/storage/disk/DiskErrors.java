@@ -3,6 +3,7 @@ package io.ottla.storage.disk;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,11 @@ public final class DiskErrors {
             }
         }
         return false;
+    }
+
+    /** Whether the node lacks a permission. That says nothing about the file's contents (safety rule P4). */
+    public static boolean isDenied(Throwable failure) {
+        return failure instanceof AccessDeniedException || failure.getCause() instanceof AccessDeniedException;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ottla.storage.disk;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -59,6 +60,22 @@ public final class FileHandle {
     /** As {@link #tryAcquire}, where only a broken machine could have deleted the file. */
     public OpenFile acquire() {
         return tryAcquire().orElseThrow(() -> new StorageException(path + ": the file no longer exists"));
+    }
+
+    /** As {@link #acquire}, and refuses a file that the node may only read. */
+    public OpenFile acquireToWrite() {
+        OpenFile file = acquire();
+        if (file.isReadOnly()) {
+            // The permissions may have changed since the file was opened.
+            file.release();
+            evict();
+            file = acquire();
+        }
+        if (file.isReadOnly()) {
+            file.release();
+            throw denied(new AccessDeniedException(path.toString()));
+        }
+        return file;
     }
 
     /** Forces what was written through this handle and not forced since, if the file is open. Throws {@link ForceFailedException}. */
@@ -136,8 +153,9 @@ public final class FileHandle {
 
     private synchronized @Nullable OpenFile open() {
         try {
-            // One reference for this handle, one for the caller.
-            return new OpenFile(handles.disk().open(path, Disk.Mode.READ_WRITE), sync, 2);
+            return openAsAllowed();
+        } catch (AccessDeniedException failure) {
+            throw denied(failure);
         } catch (NoSuchFileException absent) {
             if (gone) {
                 return null;
@@ -146,5 +164,18 @@ public final class FileHandle {
         } catch (IOException failure) {
             throw new StorageException(path + ": cannot be opened", failure);
         }
+    }
+
+    /** The file has one reference for this handle, and one for the caller. */
+    private OpenFile openAsAllowed() throws IOException {
+        try {
+            return new OpenFile(handles.disk().open(path, Disk.Mode.READ_WRITE), false, sync, 2);
+        } catch (AccessDeniedException notWritable) {
+            return new OpenFile(handles.disk().open(path, Disk.Mode.READ), true, sync, 2);
+        }
+    }
+
+    private StorageException denied(AccessDeniedException cause) {
+        return new StorageException(path + ": permission denied; make the node's user the owner of this file", cause);
     }
 }

@@ -11,13 +11,15 @@ public final class OpenFile {
     private static final Logger LOG = LoggerFactory.getLogger(OpenFile.class);
 
     private final FileChannel channel;
+    private final boolean readOnly;
     private final FileSync sync;
     private final AtomicInteger references;
     private volatile boolean used = true;
     private volatile boolean unforced;
     private int idleSweeps;
 
-    OpenFile(FileChannel channel, FileSync sync, int references) {
+    OpenFile(FileChannel channel, boolean readOnly, FileSync sync, int references) {
+        this.readOnly = readOnly;
         this.sync = sync;
         this.channel = channel;
         this.references = new AtomicInteger(references);
@@ -30,6 +32,10 @@ public final class OpenFile {
     /** The system's own channel, which {@code sendfile} needs. No {@link DiskWatch} sees its calls. */
     public FileChannel systemChannel() {
         return WatchedChannel.unwatched(channel);
+    }
+
+    boolean isReadOnly() {
+        return readOnly;
     }
 
     /** Something was written through this file. */
