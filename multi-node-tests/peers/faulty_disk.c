@@ -166,6 +166,9 @@ int open64(const char *path, int flags, ...) {
     va_start(more, flags);
     mode_t mode = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE ? va_arg(more, mode_t) : 0;
     va_end(more);
+    if (has_rules() && (rule("OPENING_DENIED", path) >= 0 || ((flags & O_ACCMODE) != O_RDONLY && rule("WRITING_DENIED", path) >= 0))) {
+        return errno = EACCES, -1;
+    }
     if (flags & (O_CREAT | O_TRUNC) && fails_at(path, WRITE)) return -1;
     int fd = REAL(open64)(path, flags, mode);
     if (fd >= 0 && flags & O_TRUNC) note_durable(fd, 0);

@@ -82,6 +82,11 @@ enum Act {
     ZERO_BLOCK(scripted(DamageActs::zeroBlock)),
     DAMAGE_ALL(scripted(DamageActs::damageAll)),
 
+    DROP_TEMPORARY_FILES(scripted(HabitActs::dropTemporaryFiles), Need.DISKS, Need.RAISED_LEVEL),
+    CHANGE_OWNER(scripted(HabitActs::changeOwner), Need.DISKS),
+    MOVE_FOLDER(scripted(HabitActs::moveFolder)),
+    ADD_FOREIGN_FILES(scripted(HabitActs::addForeignFiles)),
+    DELETE_OLD_SEGMENTS(scripted(HabitActs::deleteOldSegments)),
     UPGRADE(scripted(UpgradeActs::roll)),
     RAISE_LEVEL(scripted(UpgradeActs::raiseLevel));
 

@@ -3,7 +3,6 @@ package io.ottla.multinode.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.FaultyDisk;
-import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeView;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 
 /** A node's disk hangs, fails, fills up or is slow, while the node runs on (safety rules M11, R7). */
@@ -156,14 +154,12 @@ final class DiskActs {
         log.awaitLeader();
         Path segment = log.sealedSegment(victim, scene.random().nextInt(SealedLog.SEALED_SEGMENTS));
         fail(segment.resolveSibling(segment.getFileName().toString().replace(".log", "")), fault);
-        CompletableFuture<Void> reader =
-                CompletableFuture.runAsync(log::assertReadable, task -> new Thread(task).start());
-        awaitStruck();
-        assertThat(scene.cluster().seenBy(victim).topics()).contains(log.topic());
-        scene.awaitWarning(List.of(victim), warning);
-        scene.watch().awaitProgress();
-        scene.watch().await("the end of the reader", () -> assertThat(reader).isDone());
-        JavaClients.get(reader);
+        log.assertReadableAfter(() -> {
+            awaitStruck();
+            assertThat(scene.cluster().seenBy(victim).topics()).contains(log.topic());
+            scene.awaitWarning(List.of(victim), warning);
+            scene.watch().awaitProgress();
+        });
         scene.note("repair the disk");
         disk.repair();
         log.assertWholeAndDelete();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -22,29 +23,35 @@ import org.apache.kafka.common.TopicPartition;
 final class SealedLog {
     static final int SEALED_SEGMENTS = 3;
 
-    private static final int RECORDS = 35;
+    static final int RECORDS = 35;
     private static final int RECORD_BYTES = 100_000;
 
     private final Scene scene;
     private final int node;
     private final String topic;
-    private final List<Integer> replicas = new ArrayList<>();
+    private final List<Integer> replicas;
+    private long start;
     private int written;
 
-    private SealedLog(Scene scene, int node) {
+    private SealedLog(Scene scene, String topic, List<Integer> replicas) {
         this.scene = scene;
-        this.node = node;
-        replicas.add(node);
-        replicas.addAll(scene.shuffled(scene.others(node)).subList(0, 2));
-        topic = scene.createTopic(
-                "sealed",
-                replicas,
-                Map.of("min.insync.replicas", "2", "segment.bytes", "1048576", "file.delete.delay.ms", "0"));
+        this.node = replicas.get(0);
+        this.topic = topic;
+        this.replicas = replicas;
+    }
+
+    /** An empty topic with these settings, whose only replica is on this node. */
+    static SealedLog soleAndEmpty(Scene scene, int node, Map<String, String> settings) {
+        return new SealedLog(scene, scene.createTopic("sole", List.of(node), settings), List.of(node));
     }
 
     /** Creates the topic, and writes to it. */
     static SealedLog on(Scene scene, int node) {
-        SealedLog log = new SealedLog(scene, node);
+        List<Integer> replicas = new ArrayList<>(List.of(node));
+        replicas.addAll(scene.shuffled(scene.others(node)).subList(0, 2));
+        Map<String, String> settings =
+                Map.of("min.insync.replicas", "2", "segment.bytes", "1048576", "file.delete.delay.ms", "0");
+        SealedLog log = new SealedLog(scene, scene.createTopic("sealed", replicas, settings), replicas);
         log.append(RECORDS);
         log.awaitEqualReplicas();
         return log;
@@ -90,15 +97,29 @@ final class SealedLog {
                         .filter(record -> record.value().equals(value(record.offset())))
                         .map(ConsumerRecord::offset))
                 .as("offsets of the intact records of %s", topic)
-                .isEqualTo(LongStream.range(0, written).boxed().toList());
+                .isEqualTo(LongStream.range(start, written).boxed().toList());
+    }
+
+    /** A reader begins before these steps, and gets all records at the latest after them. */
+    void assertReadableAfter(Runnable steps) {
+        CompletableFuture<Void> reader =
+                CompletableFuture.runAsync(this::assertReadable, task -> new Thread(task).start());
+        steps.run();
+        scene.watch().await("the end of the reader", () -> assertThat(reader).isDone());
+        JavaClients.get(reader);
+    }
+
+    void deleteBefore(long offset) {
+        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
+            JavaClients.get(admin.deleteRecords(Map.of(partition(), RecordsToDelete.beforeOffset(offset)))
+                    .all());
+        }
+        start = offset;
     }
 
     void assertFirstSegmentCanBeDeleted() {
         Path first = segments(node).get(0);
-        try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
-            JavaClients.get(admin.deleteRecords(Map.of(partition(), RecordsToDelete.beforeOffset(RECORDS / 2)))
-                    .all());
-        }
+        deleteBefore(RECORDS / 2);
         scene.watch().await("the deletion of " + first, () -> assertThat(first).doesNotExist());
     }
 

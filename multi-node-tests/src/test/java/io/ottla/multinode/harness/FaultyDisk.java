@@ -37,6 +37,10 @@ public final class FaultyDisk {
         WRITES_FAIL,
         /** EIO. */
         READS_FAIL,
+        /** EACCES when a file is opened for writing. */
+        WRITING_DENIED,
+        /** EACCES when a file is opened. */
+        OPENING_DENIED,
         /** ENOSPC, and no free bytes. Deleting files makes no room. */
         FULL
     }
