@@ -52,6 +52,11 @@ final class ClassicJoins {
         return supportsProtocols(join) ? Optional.empty() : Optional.of(Errors.INCONSISTENT_GROUP_PROTOCOL);
     }
 
+    /** Whether the member only gets an id now, and then joins with it (KIP-394). */
+    static boolean asksForId(GroupCommand.Join join) {
+        return join.memberId().isEmpty() && join.instanceId().isEmpty() && join.knowsIdFirst();
+    }
+
     /** What is wrong with a join whatever the group. */
     static Errors fault(GroupCommand.Join join, GroupLimits limits) {
         if (join.groupId().isEmpty()) {
@@ -110,7 +115,7 @@ final class ClassicJoins {
         String formerId = join.instanceId().map(group.members::idOf).orElse(null);
         if (formerId != null) {
             replaceStatic(group.member(formerId), join, now, out);
-        } else if (join.instanceId().isEmpty() && join.knowsIdFirst()) {
+        } else if (asksForId(join)) {
             handOutId(join, now, out);
         } else {
             add(Member.joining(join.freshId(), join), join, now, out);

@@ -48,14 +48,16 @@ final class EmbeddedProtocol {
         }
     }
 
-    /** Reads an assignment; empty if it is damaged. */
+    /** Reads an assignment. Empty if it is damaged, or has the user data of a custom assignor, which a consumer group would drop. */
     Optional<PartitionSet> assignment(Bytes assignment) {
         if (assignment.get().length == 0) {
             return Optional.of(PartitionSet.EMPTY);
         }
         try {
-            return Optional.of(partitions(ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment.get()))
-                    .partitions()));
+            ConsumerPartitionAssignor.Assignment read =
+                    ConsumerProtocol.deserializeAssignment(ByteBuffer.wrap(assignment.get()));
+            boolean hasUserData = read.userData() != null && read.userData().hasRemaining();
+            return hasUserData ? Optional.empty() : Optional.of(partitions(read.partitions()));
         } catch (SchemaException | IllegalArgumentException | BufferUnderflowException damaged) {
             return Optional.empty();
         }

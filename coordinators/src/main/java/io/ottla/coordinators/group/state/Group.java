@@ -269,7 +269,7 @@ public final class Group implements Entity {
 
     Outcome join(GroupCommand.Join join, Moment now) {
         if (separate.stored() instanceof StreamsMembership streams && !streams.hasMembers()) {
-            return giveWay(streams::forget, join);
+            return giveWay(streams::forget, join, now);
         }
         if (separate.stored() != null) {
             return Outcome.answer(join.reply(), JoinResult.failed(Errors.INCONSISTENT_GROUP_PROTOCOL, join.memberId()));
@@ -277,13 +277,16 @@ public final class Group implements Entity {
         if (!consumers.exists()) {
             return classic.join(join, now);
         }
-        return consumers.size() > 0 ? mixed.join(join, now) : giveWay(consumers::dissolve, join);
+        return consumers.size() > 0 ? mixed.join(join, now) : giveWay(consumers::dissolve, join, now);
     }
 
-    /** Dissolves an empty group of another kind, and keeps its offsets. The member's next attempt makes a classic group. */
-    private static Outcome giveWay(Consumer<Outcome.Builder> dissolve, GroupCommand.Join join) {
+    /** Dissolves an empty group of another kind, and keeps its offsets. The member's next request makes a classic group. */
+    private Outcome giveWay(Consumer<Outcome.Builder> dissolve, GroupCommand.Join join, Moment now) {
         Outcome.Builder out = new Outcome.Builder();
         dissolve.accept(out);
+        if (ClassicJoins.asksForId(join)) {
+            return out.build().and(classic.join(join, now));
+        }
         out.answer(join.reply(), JoinResult.failed(Errors.COORDINATOR_LOAD_IN_PROGRESS, join.memberId()));
         return out.build();
     }
@@ -319,8 +322,10 @@ public final class Group implements Entity {
         return upgrade.map(records -> upgrade(records, heartbeat, now))
                 .orElseGet(() -> Outcome.answer(
                         heartbeat.reply(),
-                        HeartbeatAnswer.refused(
-                                consumerProtocol.fault(heartbeat.ask()).orElseGet(this::notConsumers))));
+                        HeartbeatAnswer.refused(consumerProtocol
+                                .fault(heartbeat.ask())
+                                .orElseGet(() ->
+                                        joins ? migration.refusal().orElseGet(this::notConsumers) : notConsumers()))));
     }
 
     /** A consumer or streams group in the place of a classic one without members. */

@@ -8,6 +8,7 @@ import io.ottla.coordinators.group.state.consumer.ConsumerMember;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.consumer.CurrentAssignment;
 import io.ottla.coordinators.group.state.consumer.Downgrade;
+import io.ottla.coordinators.group.state.consumer.GroupError;
 import io.ottla.coordinators.group.state.consumer.Subscription;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Bytes;
 
 /**
@@ -41,6 +43,15 @@ final class Migration implements Downgrade {
                 && context.settings().get().mayUpgrade()
                 && classic.members.size() < context.settings().get().maxSize();
         return possible ? records() : Optional.empty();
+    }
+
+    /** Why {@link #upgrade} is empty, if the members' payloads are the cause. */
+    Optional<GroupError> refusal() {
+        String why = "Group " + groupId
+                + " stays a classic group, because its members use a custom assignor. Use group.protocol=classic, or another group.id.";
+        return classic.isConsumerGroup() && records().isEmpty()
+                ? Optional.of(GroupError.of(Errors.GROUP_ID_NOT_FOUND, why))
+                : Optional.empty();
     }
 
     private Optional<List<CoordinatorRecord>> records() {

@@ -49,12 +49,16 @@ final class MixedMembers {
                 : new EmbeddedProtocol(context.topics().get())
                         .wish(join.protocols().get(0).metadata());
         Optional<String> holder = join.instanceId().flatMap(group::idOf);
-        Errors error = refusal(join, wish.isPresent(), holder);
+        Errors error = refusal(
+                join,
+                wish.isPresent()
+                        || (ClassicJoins.asksForId(join) && !join.protocols().isEmpty()),
+                holder);
         if (error != Errors.NONE) {
             return Outcome.answer(join.reply(), JoinResult.failed(error, join.memberId()));
         }
         boolean anonymous = join.memberId().isEmpty();
-        if (anonymous && join.knowsIdFirst() && join.instanceId().isEmpty()) {
+        if (ClassicJoins.asksForId(join)) {
             return Outcome.answer(join.reply(), JoinResult.failed(Errors.MEMBER_ID_REQUIRED, join.freshId()));
         }
         Outcome.Builder out = new Outcome.Builder();
@@ -136,9 +140,13 @@ final class MixedMembers {
         if (error != Errors.NONE || member.isEmpty()) {
             return Outcome.answer(sync.reply(), SyncResult.failed(error));
         }
-        if (sync.protocolType()
-                .filter(type -> !type.equals(ClassicGroup.CONSUMER))
-                .isPresent()) {
+        String name = member.get().subscription().classic().stream()
+                .flatMap(traits -> traits.protocols().stream())
+                .map(ClassicTraits.Protocol::name)
+                .findFirst()
+                .orElse("");
+        if (!sync.protocolType().orElse(ClassicGroup.CONSUMER).equals(ClassicGroup.CONSUMER)
+                || !sync.protocolName().orElse(name).equals(name)) {
             return Outcome.answer(sync.reply(), SyncResult.failed(Errors.INCONSISTENT_GROUP_PROTOCOL));
         }
         CurrentAssignment current = member.get().current();
@@ -148,11 +156,6 @@ final class MixedMembers {
             return Outcome.answer(sync.reply(), SyncResult.failed(Errors.REBALANCE_IN_PROGRESS));
         }
         group.fulfilled(sync.memberId());
-        String name = member.get().subscription().classic().stream()
-                .flatMap(traits -> traits.protocols().stream())
-                .map(ClassicTraits.Protocol::name)
-                .findFirst()
-                .orElse("");
         return Outcome.answer(
                 sync.reply(),
                 new SyncResult(

@@ -135,6 +135,38 @@ class MigrationTest {
     }
 
     @Test
+    void aGroupWhoseAssignmentsHaveUserDataStaysClassic() {
+        Assignment custom = new Assignment(orders(0, 1, 2, 3), ByteBuffer.wrap(new byte[] {1}));
+        String classic = stable(join(join("").memberId()), Optional.empty(), custom);
+
+        HeartbeatAnswer refused = group.beat(joining("new"));
+
+        assertThat(refused.error()).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
+        assertThat(refused.message().orElseThrow()).contains("custom assignor");
+        assertThat(group.heartbeat(classic, 1)).isEqualTo(Errors.NONE);
+    }
+
+    @Test
+    void aMixedGroupRefusesASyncWithAnotherProtocol() {
+        String classic = stableClassicMember();
+        group.beat(joining("new"));
+        int generation = rejoin(classic).generationId();
+        Asked<SyncResult> sync = new Asked<>();
+
+        group.tell(new GroupCommand.Sync(
+                TestGroup.ID,
+                classic,
+                Optional.empty(),
+                generation,
+                Optional.empty(),
+                Optional.of("range"),
+                Map.of(),
+                sync));
+
+        assertThat(sync.get().error()).isEqualTo(Errors.INCONSISTENT_GROUP_PROTOCOL);
+    }
+
+    @Test
     void staysAConsumerGroupIfOnlyTheWayThereIsOpen() {
         group.settings = settings(true, false);
         stableClassicMember();
@@ -165,7 +197,6 @@ class MigrationTest {
         assertThat(group.beat(joining("new")).assignment().orElseThrow().size()).isEqualTo(4);
         group.beat(beating("new", -1));
 
-        assertThat(join("").error()).as("the group is being changed").isEqualTo(Errors.COORDINATOR_LOAD_IN_PROGRESS);
         JoinResult withId = join("");
         assertThat(withId.error()).isEqualTo(Errors.MEMBER_ID_REQUIRED);
         assertThat(join(withId.memberId()).error()).isEqualTo(Errors.NONE);
@@ -187,6 +218,10 @@ class MigrationTest {
     }
 
     private String stable(JoinResult joined, Optional<String> instance) {
+        return stable(joined, instance, new Assignment(orders(0, 1, 2, 3)));
+    }
+
+    private String stable(JoinResult joined, Optional<String> instance, Assignment assignment) {
         Asked<SyncResult> sync = new Asked<>();
         group.tell(new GroupCommand.Sync(
                 TestGroup.ID,
@@ -195,10 +230,7 @@ class MigrationTest {
                 joined.generationId(),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of(
-                        joined.memberId(),
-                        Bytes.wrap(Utils.toArray(
-                                ConsumerProtocol.serializeAssignment(new Assignment(orders(0, 1, 2, 3)))))),
+                Map.of(joined.memberId(), Bytes.wrap(Utils.toArray(ConsumerProtocol.serializeAssignment(assignment)))),
                 sync));
         assertThat(sync.get().error()).isEqualTo(Errors.NONE);
         return joined.memberId();

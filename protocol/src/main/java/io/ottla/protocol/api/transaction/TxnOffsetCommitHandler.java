@@ -16,7 +16,6 @@ import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.group.OffsetCommitExchange;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
@@ -36,6 +35,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     private static final int ABORTABLE_SINCE = 4;
     private static final int ADDS_SINCE = 5;
     private static final int TOPIC_IDS_SINCE = 6;
+    private static final int GROUP_ERRORS_SINCE = 6;
 
     private final Broker broker;
     private final TransactionChecks checks;
@@ -63,7 +63,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
             return;
         }
         Reply<OffsetsAnswer> respond = answer -> {
-            offsets.complete(answer, UnaryOperator.identity());
+            offsets.complete(answer, error -> forVersion(context.version(), error));
             reply.complete(response);
         };
         verify(context, request, error -> {
@@ -146,5 +146,10 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
                     result::setErrorCode);
         }
         return answer;
+    }
+
+    /** Older producers take the error of a deleted group as fatal. With this one they abort, and go on. */
+    private static Errors forVersion(int version, Errors error) {
+        return version < GROUP_ERRORS_SINCE && error == Errors.GROUP_ID_NOT_FOUND ? Errors.ILLEGAL_GENERATION : error;
     }
 }

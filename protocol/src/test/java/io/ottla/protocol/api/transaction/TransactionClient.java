@@ -146,8 +146,12 @@ public final class TransactionClient {
     }
 
     Errors commitOffset(int version, InitProducerIdResponseData producer) {
-        TxnOffsetCommitRequestData request = new TxnOffsetCommitRequestData()
-                .setTransactionalId(ID)
+        return commitOffset(version, producer, new TxnOffsetCommitRequestData());
+    }
+
+    /** As the member that this request names. */
+    Errors commitOffset(int version, InitProducerIdResponseData producer, TxnOffsetCommitRequestData member) {
+        TxnOffsetCommitRequestData request = member.setTransactionalId(ID)
                 .setGroupId(GROUP)
                 .setProducerId(producer.producerId())
                 .setProducerEpoch(producer.producerEpoch())

@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarker;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData.WritableTxnMarkerTopic;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -126,6 +128,15 @@ class TransactionHandlersTest {
 
         assertThat(client.addOffsets(1, producer)).isEqualTo(Errors.NONE);
         assertThat(node.broker().groups().partitionOf(TransactionClient.GROUP)).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, ILLEGAL_GENERATION", "6, GROUP_ID_NOT_FOUND"})
+    void aMemberOfADeletedGroupGetsAnErrorThatItsVersionKnows(int version, Errors expected) {
+        TxnOffsetCommitRequestData member =
+                new TxnOffsetCommitRequestData().setMemberId("gone").setGenerationIdOrMemberEpoch(3);
+
+        assertThat(client.commitOffset(version, client.init(5), member)).isEqualTo(expected);
     }
 
     @ParameterizedTest
