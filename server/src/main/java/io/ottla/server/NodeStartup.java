@@ -1,6 +1,8 @@
 package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.actors.controller.state.liveness.LivenessTiming;
+import io.ottla.actors.courier.Silence;
 import io.ottla.actors.health.ProducerWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
@@ -119,6 +121,8 @@ final class NodeStartup {
         ActorSystem<Void> system = starting.join();
         tls.ifPresent(certificates -> certificates.follow(system));
         Vitals vitals = Vitals.start(system);
+        long silenceMs = settings.broker().getLong(LivenessTiming.SETTING);
+        Silence.of(system).follow(() -> silenceMs);
         Membership membership = Membership.start(system, found.membership(options, settings));
         vitals.over(VitalActor.MEMBERSHIP);
         DataFolders folders = found.format(

@@ -83,7 +83,8 @@ class LargestSegmentTest {
         }
         assertThat(logged.list)
                 .singleElement()
-                .satisfies(line -> assertThat(line.getFormattedMessage()).endsWith("checked the log up to this segment"));
+                .satisfies(
+                        line -> assertThat(line.getFormattedMessage()).endsWith("checked the log up to this segment"));
     }
 
     @Test

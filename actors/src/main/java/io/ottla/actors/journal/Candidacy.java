@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Candidacy {
     private static final int MAX_ATTEMPTS = 5;
-    private static final long PATIENCE_MS = 5_000;
+    /** How long the voters have to answer by default. */
+    static final long PATIENCE_MS = 5_000;
+
     private static final long REPEAT_MS = 500;
     private static final long JITTER_MS = 100;
 
@@ -34,6 +36,7 @@ final class Candidacy {
     private final VoterRoutes routes;
     private final WriterLimits pace;
     private final Random random;
+    private final long patienceMs;
     private long deadlineMs;
     private KnownVoters known;
     private UUID here = new UUID(0, 0);
@@ -53,13 +56,15 @@ final class Candidacy {
             KnownVoters known,
             WriterLimits pace,
             Random random,
+            long patienceMs,
             long nowMs) {
         this.done = done;
         this.routes = routes;
         this.known = known;
         this.pace = pace;
         this.random = random;
-        this.deadlineMs = nowMs + PATIENCE_MS;
+        this.patienceMs = patienceMs;
+        this.deadlineMs = nowMs + patienceMs;
         this.repeatAtMs = nowMs + REPEAT_MS;
         routes.askHere(new VoterRequest.Describe(known));
     }
@@ -83,8 +88,8 @@ final class Candidacy {
 
     /** A part of a large reply has arrived. While parts arrive, the attempt neither times out nor asks for the log again. */
     void onPart(long nowMs) {
-        deadlineMs = Math.max(deadlineMs, nowMs + PATIENCE_MS);
-        repeatAtMs = nowMs + PATIENCE_MS / 2;
+        deadlineMs = Math.max(deadlineMs, nowMs + patienceMs);
+        repeatAtMs = nowMs + patienceMs / 2;
     }
 
     /** Repeats what was not answered, and gives up in time. */
@@ -170,7 +175,7 @@ final class Candidacy {
                     + adopted.entries().stream()
                             .mapToLong(entry -> entry.payload().size())
                             .sum();
-            deadlineMs = nowMs + PATIENCE_MS + bytes / SLOWEST_BYTES_PER_MS;
+            deadlineMs = nowMs + patienceMs + bytes / SLOWEST_BYTES_PER_MS;
             replication = new Replication(takeover.writer(), adopted, pace, nowMs);
             takeover = null;
         }

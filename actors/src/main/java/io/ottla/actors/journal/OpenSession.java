@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The session of a writer that has taken the journal over (safety rules C1, C3). It is closed for good by the first append that
@@ -20,11 +21,11 @@ final class OpenSession {
     private final JournalSession session;
     private final Replication replication;
     private final SessionBook book;
-    private final long patienceMs;
+    private final LongSupplier patienceMs;
     private final TreeMap<Long, Pending> appends = new TreeMap<>();
     private final TreeMap<Long, CompletableFuture<Done>> confirmations = new TreeMap<>();
 
-    OpenSession(JournalSession session, Replication replication, SessionBook book, long patienceMs) {
+    OpenSession(JournalSession session, Replication replication, SessionBook book, LongSupplier patienceMs) {
         this.session = session;
         this.replication = replication;
         this.book = book;
@@ -79,10 +80,10 @@ final class OpenSession {
     Optional<RuntimeException> tick(long nowMs) {
         replication.tick(nowMs);
         Map.Entry<Long, Pending> oldest = appends.firstEntry();
-        if (oldest != null && nowMs - oldest.getValue().sinceMs() > patienceMs) {
+        if (oldest != null && nowMs - oldest.getValue().sinceMs() > patienceMs.getAsLong()) {
             return Optional.of(new IllegalStateException(
                     "entry " + oldest.getKey() + " was not on a majority of the journal's voters "
-                            + replication.voters().voters() + " within " + patienceMs
+                            + replication.voters().voters() + " within " + patienceMs.getAsLong()
                             + " ms; whether it is committed shows the next takeover"));
         }
         return Optional.empty();

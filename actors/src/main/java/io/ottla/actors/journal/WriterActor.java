@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.ottla.actors.courier.Silence;
 import io.ottla.actors.journal.state.JournalContents;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.Payload;
@@ -43,6 +44,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     private final TimerScheduler<Command> timers;
     private final WriterSettings settings;
+    private final Silence silence;
     private final VoterRoutes routes;
     private final Random random = new Random();
     private final Parcels<VoterReply> parcels = new Parcels<>(VoterReply.class);
@@ -72,6 +74,7 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
         this.stuckVoters = stuckVoters;
         this.timers = timers;
         this.settings = settings;
+        this.silence = Silence.of(context.getSystem());
         this.ended = ended;
         this.rules = settings::voters;
         this.routes = new VoterRoutes(context.getSystem().classicSystem(), settings.here(), voter, context.getSelf());
@@ -210,7 +213,14 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
 
     private void onTakeOver(TakeOver takeOver) {
         close(new IllegalStateException("the journal is taken over anew"));
-        candidacy = new Candidacy(takeOver.done(), routes, known, settings.pace(), random, nowMs());
+        candidacy = new Candidacy(
+                takeOver.done(),
+                routes,
+                known,
+                settings.pace(),
+                random,
+                silence.stretch(Candidacy.PATIENCE_MS),
+                nowMs());
         takeOver.accepted().complete(Done.getInstance());
     }
 
@@ -260,7 +270,10 @@ final class WriterActor extends AbstractBehavior<WriterActor.Command> {
             JournalSession session = new JournalSession(
                     replication.writer().epoch(), replication.writer().id());
             open = new OpenSession(
-                    session, replication, new SessionBook(settings.standalone()), settings.appendPatienceMs());
+                    session,
+                    replication,
+                    new SessionBook(settings.standalone()),
+                    () -> silence.stretch(settings.appendPatienceMs()));
             care = new VoterCare(current.here(), () -> rules.get());
             care.candidates(candidates, nowMs());
             if (!current.done().complete(session)) {

@@ -159,9 +159,7 @@ final class ActiveMember extends MembershipBehavior {
     }
 
     private Behavior<Command> onProbed(MembershipProtocol.Probed probed) {
-        if (!probed.gone()) {
-            core.wire().send(probed.address(), new MembershipProtocol.Hello(core.status()));
-        }
+        core.probed(probed);
         return this;
     }
 

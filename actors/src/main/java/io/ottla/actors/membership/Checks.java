@@ -6,10 +6,9 @@ import java.time.Duration;
 
 /**
  * Finds out for another node whether a member answers this one (safety rule M3): asks it, and probes its port. Refused, another
- * incarnation, or silence for most of a second is no answer; that a stopped process accepts connections does not help it.
+ * incarnation, or silence for {@link OpenChecks#PATIENCE_MS} is no answer; that a stopped process accepts connections does not help it.
  */
 final class Checks {
-    private static final Duration PATIENCE = Duration.ofMillis(OpenChecks.PATIENCE_MS);
 
     private final MembershipCore core;
     private final OpenChecks<MembershipProtocol.Check> open = new OpenChecks<>();
@@ -19,17 +18,19 @@ final class Checks {
     }
 
     void begin(MembershipProtocol.Check check) {
-        open.begin(check, check.subject().uid(), core.nowMs()).ifPresent(number -> ping(check.subject(), number));
+        long patienceMs = core.silence().stretch(OpenChecks.PATIENCE_MS);
+        open.begin(check, check.subject().uid(), core.nowMs() + patienceMs)
+                .ifPresent(number -> ping(check.subject(), number, Duration.ofMillis(patienceMs)));
     }
 
-    private void ping(MemberAt subject, long number) {
+    private void ping(MemberAt subject, long number, Duration patience) {
         core.wire()
                 .send(subject.address(), new MembershipProtocol.Ping(core.self().address(), number));
         core.context()
                 .pipeToSelf(
                         core.probe().gone(subject.address()),
                         (gone, failure) -> new MembershipProtocol.SubjectProbed(number, Boolean.TRUE.equals(gone)));
-        core.timers().startSingleTimer("check-" + number, new MembershipProtocol.SubjectSilent(number), PATIENCE);
+        core.timers().startSingleTimer("check-" + number, new MembershipProtocol.SubjectSilent(number), patience);
     }
 
     void answered(MembershipProtocol.Pong pong) {

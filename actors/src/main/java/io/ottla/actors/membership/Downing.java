@@ -29,7 +29,6 @@ import scala.Option;
  * gone (M5), and others when {@link DowningPatience} is over (M10).
  */
 final class Downing {
-    private static final long ASK_AGAIN_MS = 1_000;
     private static final long LEAVE_IT_TO_OTHERS_MS = 300;
     private static final long NOT_PROVEN = -1;
 
@@ -37,8 +36,8 @@ final class Downing {
     private final Map<MemberAt, Case> cases = new HashMap<>();
     private final Set<NodeAddress> probing = new HashSet<>();
     private final Set<MemberAt> downed = new HashSet<>();
-    private final PairPatience patience = new PairPatience();
-    private final PairPatience controllerPatience = new PairPatience();
+    private final PairPatience patience;
+    private final PairPatience controllerPatience;
     private final Dependants dependants;
     private final Reconnects reconnects;
     private final Consumer<MemberAt> onQuarantine;
@@ -51,6 +50,8 @@ final class Downing {
      */
     Downing(MembershipCore core, Consumer<MemberAt> onQuarantine) {
         this.core = core;
+        this.patience = new PairPatience(core.silence()::stretch);
+        this.controllerPatience = new PairPatience(core.silence()::stretch);
         this.dependants = new Dependants(core);
         this.reconnects = new Reconnects(core);
         this.onQuarantine = onQuarantine;
@@ -158,7 +159,7 @@ final class Downing {
         long now = core.nowMs();
         for (Case one : List.copyOf(cases.values())) {
             conclude(one);
-            if (now - one.facts.askedAtMs() >= ASK_AGAIN_MS) {
+            if (now - one.facts.askedAtMs() >= DowningCase.ASK_EVERY_MS) {
                 ask(one);
             }
         }
@@ -167,6 +168,7 @@ final class Downing {
                 .map(one -> one.facts.subject().address())
                 .collect(Collectors.toSet());
         core.outcome().links().update(cutOff, Uptime.ms());
+        patience.keepOnly(cutOff.isEmpty() || !dependants.waitForConvergence() ? Set.of() : cutOff);
         handOverIfAwaited(cutOff, now);
     }
 
@@ -181,7 +183,9 @@ final class Downing {
                 .flatMap(address -> brokerAt(address).stream())
                 .filter(broker -> !broker.live() && core.directory().isAwaited(broker.id()))
                 .findFirst();
-        if (controllerPatience.isOver(awaited.isPresent(), nowMs)) {
+        controllerPatience.keepOnly(
+                awaited.map(broker -> Set.of(broker.control())).orElse(Set.of()));
+        if (awaited.isPresent() && controllerPatience.isOver(awaited.get().control(), nowMs)) {
             core.context()
                     .getLog()
                     .warn(
@@ -209,7 +213,8 @@ final class Downing {
         }
         return core.voters()
                 .map(voters -> cases.computeIfAbsent(
-                        subject, unused -> new Case(new DowningCase(subject, voters), core.nowMs())));
+                        subject,
+                        unused -> new Case(new DowningCase(subject, voters, core.silence()::stretch), core.nowMs())));
     }
 
     private void ask(Case about) {
@@ -253,7 +258,7 @@ final class Downing {
 
     private boolean isPatienceOver(Case about, long nowMs) {
         MemberAt subject = about.facts.subject();
-        return new DowningPatience(core.silenceMs())
+        return new DowningPatience(core.silence().ms())
                 .isOver(nowMs - about.missedSinceMs, dependants.of(subject), dependants.isStarting(subject));
     }
 
@@ -311,7 +316,7 @@ final class Downing {
 
     private void lackOnlyEachOther(MemberAt subject) {
         List<Member> members = dependants.members();
-        if (!patience.isOver(dependants.waitForConvergence(), core.nowMs())) {
+        if (!dependants.waitForConvergence() || !patience.isOver(subject.address(), core.nowMs())) {
             return;
         }
         Member self = core.cluster().selfMember();

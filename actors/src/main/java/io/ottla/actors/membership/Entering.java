@@ -30,7 +30,7 @@ final class Entering extends MembershipBehavior {
         long sinceMs = core.nowMs();
         foreigners = new Foreigners(core.othersToJoin(), sinceMs);
         attempts = new JoinAttempts(core.self());
-        joining = new Joining(core.self().address(), sinceMs);
+        joining = new Joining(core.self().address(), core.silence()::stretch, sinceMs);
         suspendDetector = new SuspendDetector(sinceMs, System.currentTimeMillis());
     }
 
@@ -61,11 +61,11 @@ final class Entering extends MembershipBehavior {
     }
 
     private Behavior<Command> onProbed(MembershipProtocol.Probed probed) {
+        core.probed(probed);
         if (probed.gone()) {
             joining.heard(probed.address(), Heard.refusal(core.nowMs()));
             return step();
         }
-        core.wire().send(probed.address(), new MembershipProtocol.Hello(core.status()));
         return this;
     }
 

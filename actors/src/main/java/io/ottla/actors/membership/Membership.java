@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,9 +108,9 @@ public final class Membership {
         return entered;
     }
 
-    /** From now on the node knows the brokers, whom to tell when one of them is gone, and how much silence is borne. */
-    public void serve(BrokerDirectory directory, LooksGone controller, LongSupplier silenceMs) {
-        actor.tell(new MembershipProtocol.Serve(directory, controller, silenceMs));
+    /** From now on the node knows the brokers, and whom to tell when one of them is gone. */
+    public void serve(BrokerDirectory directory, LooksGone controller) {
+        actor.tell(new MembershipProtocol.Serve(directory, controller));
     }
 
     /** Knows this node's cluster once the node is admitted. */

@@ -4,13 +4,14 @@ import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.typed.Cluster;
+import io.ottla.actors.courier.Silence;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.Candidate;
 import io.ottla.actors.membership.state.DownedNodes;
-import io.ottla.actors.membership.state.DowningPatience;
 import io.ottla.actors.membership.state.Grants;
+import io.ottla.actors.membership.state.Greetings;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.membership.state.Proposal;
 import io.ottla.actors.membership.state.Standing;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +40,8 @@ final class MembershipCore {
     private final Wire wire;
     private final MemberAt self;
     private final Grants grants = new Grants();
+    private final Greetings greetings = new Greetings();
+    private final Silence silence;
     private final WaitReporter waiting;
     private final List<NodeAddress> knownMembers;
     private final Whereabouts whereabouts = new Whereabouts();
@@ -48,7 +50,6 @@ final class MembershipCore {
     private Optional<JournalView> journal = Optional.empty();
     private BrokerDirectory directory = BrokerDirectory.EMPTY;
     private LooksGone controller = LooksGone.NOBODY;
-    private LongSupplier silenceMs = () -> DowningPatience.DETECTED_AFTER_MS;
     private Standing standing = Standing.OUTSIDE;
     private CompletableFuture<@Nullable Void> disk = CompletableFuture.completedFuture(null);
 
@@ -82,6 +83,7 @@ final class MembershipCore {
         this.cluster = Cluster.get(context.getSystem());
         this.wire = new Wire(context.getSystem().classicSystem());
         this.self = Wire.member(cluster.selfMember().uniqueAddress());
+        this.silence = Silence.of(context.getSystem());
         this.files = files;
         this.waiting = new WaitReporter(context.getLog(), nowMs());
         this.bootstrapped = stored.bootstrapped();
@@ -205,12 +207,10 @@ final class MembershipCore {
     void serves(MembershipProtocol.Serve serve) {
         directory = serve.directory();
         controller = serve.controller();
-        silenceMs = serve.silenceMs();
     }
 
-    /** The silence after which a broker is fenced. */
-    long silenceMs() {
-        return silenceMs.getAsLong();
+    Silence silence() {
+        return silence;
     }
 
     int nodeId() {
@@ -256,6 +256,7 @@ final class MembershipCore {
 
     /** A node has told where it is. */
     void heard(NodeStatus status) {
+        greetings.answered(status.address(), nowMs());
         if (status.clusterId().isPresent() && status.clusterId().equals(gate().clusterId())) {
             whereabouts.heard(status.directoryId(), status.address());
         }
@@ -325,10 +326,22 @@ final class MembershipCore {
                 + "): make room; it is tried again and again";
     }
 
-    /** Says hello where somebody listens; the actor is told of both outcomes. */
+    /** Says hello where somebody listens, as often as {@link Greetings} allows. The actor passes a probe's outcome to {@link #probed}. */
     void greet(NodeAddress address) {
-        context.pipeToSelf(
-                probe.gone(address),
-                (gone, failure) -> new MembershipProtocol.Probed(address, Boolean.TRUE.equals(gone)));
+        switch (greetings.next(address, nowMs())) {
+            case PROBE ->
+                context.pipeToSelf(
+                        probe.gone(address),
+                        (gone, failure) -> new MembershipProtocol.Probed(address, Boolean.TRUE.equals(gone)));
+            case HELLO -> wire.send(address, new MembershipProtocol.Hello(status()));
+            case WAIT -> {}
+        }
+    }
+
+    void probed(MembershipProtocol.Probed probed) {
+        greetings.probed(probed.address(), probed.gone(), nowMs());
+        if (!probed.gone()) {
+            wire.send(probed.address(), new MembershipProtocol.Hello(status()));
+        }
     }
 }

@@ -6,7 +6,6 @@ import io.ottla.actors.remote.ControlMessage;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 
 /** Messages between the membership actors of two nodes. A reply goes to the address given in the request. */
 final class MembershipProtocol {
@@ -96,7 +95,7 @@ final class MembershipProtocol {
     record Enter(JournalView journal) implements Local {}
 
     /** The metadata is known, and with it the brokers. */
-    record Serve(BrokerDirectory directory, LooksGone controller, LongSupplier silenceMs) implements Local {}
+    record Serve(BrokerDirectory directory, LooksGone controller) implements Local {}
 
     /** This node is a full member. */
     record BecameUp() implements Local {}

@@ -54,9 +54,7 @@ final class NotYetMember extends MembershipBehavior {
     }
 
     private Behavior<Command> onProbed(MembershipProtocol.Probed probed) {
-        if (!probed.gone()) {
-            core.wire().send(probed.address(), new MembershipProtocol.Hello(core.status()));
-        }
+        core.probed(probed);
         return this;
     }
 

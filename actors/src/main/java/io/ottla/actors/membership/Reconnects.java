@@ -25,8 +25,12 @@ final class Reconnects {
         long nowMs = core.nowMs();
         dueMs.keySet().retainAll(unreachable);
         for (MemberAt member : unreachable) {
-            if (nowMs >= dueMs.computeIfAbsent(member, unused -> nowMs + FIRST_AFTER_SILENCES * core.silenceMs())) {
-                dueMs.put(member, nowMs + AGAIN_AFTER_SILENCES * core.silenceMs());
+            if (nowMs
+                    >= dueMs.computeIfAbsent(
+                            member,
+                            unused -> nowMs
+                                    + FIRST_AFTER_SILENCES * core.silence().ms())) {
+                dueMs.put(member, nowMs + AGAIN_AFTER_SILENCES * core.silence().ms());
                 replace(member);
             }
         }

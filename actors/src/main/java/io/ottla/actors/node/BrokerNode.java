@@ -14,6 +14,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.MirrorReporter;
 import io.ottla.actors.controller.client.ControllerClient;
 import io.ottla.actors.courier.Courier;
+import io.ottla.actors.courier.Silence;
 import io.ottla.actors.health.PeerWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
@@ -133,7 +134,8 @@ public final class BrokerNode<C extends Coordination> {
                 clusterClock);
         KnownAddresses nodes =
                 new KnownAddresses(metadata, serving, () -> Uptime.ms() - contact.heardAtMs() > settings.stallMs());
-        serve(membership, identity, nodes, controller, settings);
+        Silence.of(system).follow(settings::silenceMs);
+        serve(membership, identity, nodes, controller);
         Courier.get(system).bundleWhile(() -> metadata.image().allows(Capability.BUNDLES));
         PartitionRegistry partitions = new PartitionRegistry();
 
@@ -196,13 +198,11 @@ public final class BrokerNode<C extends Coordination> {
             Membership membership,
             NodeIdentity identity,
             KnownAddresses nodes,
-            ActorRef<Controller.Command> controller,
-            LiveSettings settings) {
+            ActorRef<Controller.Command> controller) {
         membership.serve(
                 nodes,
                 (broker, incarnation) ->
-                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())),
-                settings::silenceMs);
+                        controller.tell(new Controller.BrokerLooksGone(broker, incarnation, identity.nodeId())));
     }
 
     /** Connects the node's replicas to their leaders, their sources, the controller and tiered storage. */

@@ -78,7 +78,13 @@ class CandidacyTest {
                 requests.getRef(),
                 TestInbox.<WriterActor.Command>create().getRef());
         return new Candidacy(
-                done, routes, voters(voters), new WriterLimits(500, 1_000, 1_000, 1_000), new Random(1), 0);
+                done,
+                routes,
+                voters(voters),
+                new WriterLimits(500, 1_000, 1_000, 1_000),
+                new Random(1),
+                Candidacy.PATIENCE_MS,
+                0);
     }
 
     private WriterId collectPromises(Candidacy candidacy) {

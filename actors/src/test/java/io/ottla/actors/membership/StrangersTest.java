@@ -210,7 +210,7 @@ class StrangersTest {
         NodeStatus member = greeting();
         var registered = new BrokerDirectory.Entry(
                 member.nodeId(), UUID.randomUUID(), member.directoryId(), member.address(), member.address(), true);
-        membership.serve(() -> List.of(registered), LooksGone.NOBODY, () -> 1_500);
+        membership.serve(() -> List.of(registered), LooksGone.NOBODY);
         heard.clear();
         NodeStatus sameId = outside(address, member.nodeId(), member.clusterId());
 
@@ -268,7 +268,7 @@ class StrangersTest {
         Membership member = started(system(0, root), List.of());
         var replacement = new BrokerDirectory.Entry(
                 3, UUID.randomUUID(), UUID.randomUUID(), member.address(), member.address(), false);
-        member.serve(() -> List.of(replacement), LooksGone.NOBODY, () -> 1_500);
+        member.serve(() -> List.of(replacement), LooksGone.NOBODY);
         var hello =
                 new MembershipProtocol.Hello(outside(address, 3, member.gate().clusterId()));
 

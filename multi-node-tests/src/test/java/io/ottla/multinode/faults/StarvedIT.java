@@ -65,6 +65,19 @@ class StarvedIT {
         }
     }
 
+    @Test
+    void withALongerSilenceThreeNodesFormAClusterAndAFourthJoinsWithoutADowning() {
+        NodeSettings patient = NodeSettings.named("StarvedIT-patient").with("ottla.silence.ms", "8000");
+        try (CpuHogs hogs = CpuHogs.start();
+                ClusterOfProcesses fresh = ClusterOfProcesses.start(3, patient)) {
+            fresh.join(same -> same).awaitHealth("ready", 200);
+
+            assertThat(fresh.nodes()).allSatisfy(node -> assertThat(node.log()).doesNotContain("downing"));
+            assertThat(hogs.areAlive()).as("all %s hogs spin", hogs.count()).isTrue();
+            fresh.closeAndForget();
+        }
+    }
+
     /** Writers must go on beside the CPU hogs. Returns the longest time without an acknowledgement. */
     private static Duration starve(Workload workload) {
         long longestNanos = 0;

@@ -2,10 +2,13 @@ package io.ottla.actors.membership.state;
 
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A member that this node cannot reach, and what the voters say about it (safety rule M3): it goes only when a majority of the
@@ -14,19 +17,25 @@ import java.util.UUID;
  * <p>Not thread-safe. Times are milliseconds of a clock that never goes back.
  */
 public final class DowningCase {
-    /** What a voter was asked longer ago does not count: words about different moments are no majority. Voters are asked every second. */
+    /** What a voter was asked longer ago does not count: words about different moments are no majority. */
     static final long FRESH_MS = 2_000;
+
+    /** How often the voters are asked. */
+    public static final long ASK_EVERY_MS = 1_000;
 
     private final MemberAt subject;
     private final Map<VoterId, Word> words = new HashMap<>();
-    private Question before = Question.NONE;
-    private Question now = Question.NONE;
+    private final LongUnaryOperator stretch;
+    /** The newest is the first. */
+    private final Deque<Question> questions = new ArrayDeque<>();
+
     private KnownVoters newest;
 
-    /** A case against this member, begun with the newest voters that this node knows of. */
-    public DowningCase(MemberAt subject, KnownVoters voters) {
+    /** Begins with the newest voters that this node knows of. {@code stretch} turns a default wait into this node's. */
+    public DowningCase(MemberAt subject, KnownVoters voters, LongUnaryOperator stretch) {
         this.subject = subject;
         this.newest = voters;
+        this.stretch = stretch;
     }
 
     /** How a case stands. */
@@ -45,9 +54,7 @@ public final class DowningCase {
         }
     }
 
-    private record Question(long ask, long askedAtMs) {
-        static final Question NONE = new Question(-1, Long.MIN_VALUE / 2);
-    }
+    private record Question(long ask, long askedAtMs) {}
 
     private record Word(boolean answered, long askedAtMs) {}
 
@@ -63,17 +70,19 @@ public final class DowningCase {
 
     /** The voters are asked now; each question has a number of its own. */
     public void asks(long ask, long nowMs) {
-        before = now;
-        now = new Question(ask, nowMs);
+        questions.addFirst(new Question(ask, nowMs));
+        while (questions.size() > 1 + Math.ceil(stretch.applyAsLong(ASK_EVERY_MS) / (double) ASK_EVERY_MS)) {
+            questions.removeLast();
+        }
     }
 
     /** When the voters were asked last; long ago, if they never were. */
     public long askedAtMs() {
-        return now.askedAtMs();
+        return questions.isEmpty() ? Long.MIN_VALUE / 2 : questions.getFirst().askedAtMs();
     }
 
     /**
-     * A voter says whether the member answered it. Only the last two questions count: what was asked long ago may be answered when a cut
+     * A voter says whether the member answered it. By default only the last two questions count: what was asked long ago may be answered when a cut
      * has healed, and says nothing of now.
      *
      * @param known the newest voters that the asked one knows of
@@ -83,18 +92,20 @@ public final class DowningCase {
         if (newest.include(nodeId, directoryId) && known.isNewerThan(newest)) {
             newest = known;
         }
-        if (ask == now.ask() || ask == before.ask()) {
-            Word word = new Word(answered, ask == now.ask() ? now.askedAtMs() : before.askedAtMs());
-            words.merge(
-                    new VoterId(nodeId, directoryId),
-                    word,
-                    (earlier, later) -> later.askedAtMs() < earlier.askedAtMs() ? earlier : later);
+        for (Question question : questions) {
+            if (question.ask() == ask) {
+                Word word = new Word(answered, question.askedAtMs());
+                words.merge(
+                        new VoterId(nodeId, directoryId),
+                        word,
+                        (earlier, later) -> later.askedAtMs() < earlier.askedAtMs() ? earlier : later);
+            }
         }
     }
 
     /** How the case stands now. */
     public Finding finding(long nowMs) {
-        words.values().removeIf(word -> nowMs - word.askedAtMs() > FRESH_MS);
+        words.values().removeIf(word -> nowMs - word.askedAtMs() > stretch.applyAsLong(FRESH_MS));
         int missed = 0;
         int reached = 0;
         for (VoterAt voter : newest.voters()) {

@@ -7,8 +7,8 @@ package io.ottla.actors.membership.state;
  * @param silenceMs the silence after which a broker is fenced
  */
 public record DowningPatience(long silenceMs) {
-    /** Akka's failure detector reports a member after this silence ({@code ottla.conf}), so a case is that much older than it looks. */
-    public static final long DETECTED_AFTER_MS = 1_500;
+    /** The failure detector reports a member after the silence, and no sooner than this. A case is that much older than it looks. */
+    static final long DETECTED_AFTER_MS = 1_500;
 
     /** A starting node loads much code, and is the first to fall silent on a busy machine. */
     private static final int STARTING_FACTOR = 7;
@@ -47,6 +47,6 @@ public record DowningPatience(long silenceMs) {
     public boolean isOver(long missedForMs, Waiting waiting, boolean starting) {
         long factor =
                 starting ? Math.min((long) waiting.factor * STARTING_FACTOR, Waiting.NOTHING.factor) : waiting.factor;
-        return missedForMs + DETECTED_AFTER_MS >= factor * silenceMs;
+        return missedForMs + Math.max(silenceMs, DETECTED_AFTER_MS) >= factor * silenceMs;
     }
 }

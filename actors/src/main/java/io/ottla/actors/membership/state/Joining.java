@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -32,14 +33,16 @@ public final class Joining {
     static final long TURN_MS = Grants.BINDS_MS + 2_000;
 
     private final NodeAddress self;
+    private final LongUnaryOperator stretch;
     private final long sinceMs;
     private final Map<NodeAddress, Heard> heard = new HashMap<>();
     private Optional<Ask> asking = Optional.empty();
     private long asks;
 
-    /** The way of the node with this address, which begins now. */
-    public Joining(NodeAddress self, long nowMs) {
+    /** Begins now, for the node with this address. {@code stretch} turns a default wait into this node's. */
+    public Joining(NodeAddress self, LongUnaryOperator stretch, long nowMs) {
         this.self = self;
+        this.stretch = stretch;
         this.sinceMs = nowMs;
     }
 
@@ -73,7 +76,7 @@ public final class Joining {
      * @param ownVoters the newest voters this node knows of itself
      */
     public JoinStep step(Set<NodeAddress> contacts, Optional<KnownVoters> ownVoters, long nowMs) {
-        heard.values().removeIf(news -> nowMs - news.atMs() > FRESH_MS);
+        heard.values().removeIf(news -> nowMs - news.atMs() > stretch.applyAsLong(FRESH_MS));
         List<NodeAddress> up = withStanding(Standing.UP).sorted().toList();
         if (!up.isEmpty()) {
             asking = Optional.empty();
@@ -82,7 +85,7 @@ public final class Joining {
         Set<NodeAddress> silent = new TreeSet<>(contacts);
         silent.remove(self);
         silent.removeAll(heard.keySet());
-        if (!silent.isEmpty() && nowMs - sinceMs < PATIENCE_MS) {
+        if (!silent.isEmpty() && nowMs - sinceMs < stretch.applyAsLong(PATIENCE_MS)) {
             return new JoinStep.Await("no answer yet from " + silent);
         }
         Optional<KnownVoters> newest = Stream.concat(

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param <Q> the question of the node that wants to know
  */
 public final class OpenChecks<Q> {
-    /** How long a member has to answer. */
+    /** How long a member has to answer by default. */
     public static final long PATIENCE_MS = 800;
 
     /** A timer that is later than this shows that the voter itself did not run, as in safety rule M2. */
@@ -27,17 +27,17 @@ public final class OpenChecks<Q> {
     private final Map<Long, Open<Q>> open = new HashMap<>();
     private long numbers;
 
-    private record Open<Q>(Q question, long uid, long begunMs) {}
+    private record Open<Q>(Q question, long uid, long dueMs) {}
 
     /** What the voter says to a question. */
     public record Word<Q>(Q question, boolean answered) {}
 
-    /** Returns the number for the ping to the incarnation with this uid; empty if too many checks are open. */
-    public OptionalLong begin(Q question, long uid, long nowMs) {
+    /** Returns the number for the ping to the incarnation with this uid, whose answer is due at {@code dueMs}; empty if too many checks are open. */
+    public OptionalLong begin(Q question, long uid, long dueMs) {
         if (open.size() >= MOST) {
             return OptionalLong.empty();
         }
-        open.put(++numbers, new Open<>(question, uid, nowMs));
+        open.put(++numbers, new Open<>(question, uid, dueMs));
         return OptionalLong.of(numbers);
     }
 
@@ -63,7 +63,7 @@ public final class OpenChecks<Q> {
     /** The patience of a check is over. */
     public Optional<Word<Q>> timedOut(long number, long nowMs) {
         return Optional.ofNullable(open.remove(number))
-                .filter(check -> nowMs - check.begunMs() <= PATIENCE_MS + LATE_MS)
+                .filter(check -> nowMs - check.dueMs() <= LATE_MS)
                 .map(check -> new Word<>(check.question(), false));
     }
 }

@@ -14,7 +14,7 @@ class DowningCaseTest {
 
     private static final long NOW = 7;
 
-    private final DowningCase about = new DowningCase(SUBJECT, THREE);
+    private final DowningCase about = new DowningCase(SUBJECT, THREE, ms -> ms);
 
     @BeforeEach
     void ask() {
@@ -47,7 +47,7 @@ class DowningCaseTest {
 
     @Test
     void aVoterThatIsDownItselfSaysNothing() {
-        DowningCase aboutVoterOfOne = new DowningCase(new MemberAt(Nodes.address(1), 5), voters(1, 1));
+        DowningCase aboutVoterOfOne = new DowningCase(new MemberAt(Nodes.address(1), 5), voters(1, 1), ms -> ms);
         aboutVoterOfOne.asks(1, 0);
         aboutVoterOfOne.said(1, 2, Nodes.directory(2), false, voters(1, 1));
         assertThat(aboutVoterOfOne.finding(0))
@@ -112,5 +112,16 @@ class DowningCaseTest {
 
     private void says(int voter, boolean answered, KnownVoters known) {
         about.said(NOW, voter, Nodes.directory(voter), answered, known);
+    }
+
+    @Test
+    void withALongerSilenceTheLateWordsOfPatientVotersCount() {
+        DowningCase patient = new DowningCase(SUBJECT, THREE, ms -> 4 * ms);
+        for (int ask = 0; ask < 4; ask++) {
+            patient.asks(ask, ask * DowningCase.ASK_EVERY_MS);
+        }
+        THREE.voters().forEach(voter -> patient.said(0, voter.nodeId(), voter.directoryId(), false, THREE));
+
+        assertThat(patient.finding(4 * OpenChecks.PATIENCE_MS)).isEqualTo(DowningCase.Finding.GONE);
     }
 }

@@ -21,7 +21,7 @@ class DowningPatienceTest {
     void aSilentMemberIsDownedOnlyAfterTheTimeThatItsDependantsBear(
             long silenceMs, DowningPatience.Waiting waiting, boolean starting, long borneMs) {
         DowningPatience patience = new DowningPatience(silenceMs);
-        long missedForMs = borneMs - DowningPatience.DETECTED_AFTER_MS;
+        long missedForMs = borneMs - silenceMs;
 
         assertThat(patience.isOver(missedForMs - 1, waiting, starting)).isFalse();
         assertThat(patience.isOver(missedForMs, waiting, starting)).isTrue();

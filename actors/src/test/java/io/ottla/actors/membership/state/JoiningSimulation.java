@@ -80,13 +80,13 @@ class JoiningSimulation {
         SimulatedNode(int number, long grantsBindMs) {
             this.number = number;
             this.grantsBindMs = grantsBindMs;
-            this.joining = new Joining(Nodes.address(number), 0);
+            this.joining = new Joining(Nodes.address(number), ms -> ms, 0);
         }
 
         void start(long nowMs) {
             running = true;
             standing = Standing.OUTSIDE;
-            joining = new Joining(Nodes.address(number), nowMs);
+            joining = new Joining(Nodes.address(number), ms -> ms, nowMs);
             grants = new Grants();
             lastGrant.filter(to -> nowMs - lastGrantAtMs < Grants.BINDS_MS).ifPresent(to -> grants.restore(to, nowMs));
         }

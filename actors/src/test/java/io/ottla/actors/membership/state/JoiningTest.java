@@ -17,7 +17,7 @@ class JoiningTest {
     private static final Optional<KnownVoters> THREE = Optional.of(voters(1, 1, 2, 3));
     private static final Set<NodeAddress> OTHERS = Set.of(address(2), address(3));
 
-    private final Joining joining = new Joining(address(1), 0);
+    private final Joining joining = new Joining(address(1), ms -> ms, 0);
 
     @Test
     void aNodeAloneBeginsWithoutWaitingForAnybody() {
@@ -93,7 +93,7 @@ class JoiningTest {
 
     @Test
     void aHigherAddressWaitsForTheLowerOneButNotForEver() {
-        Joining second = new Joining(address(2), 0);
+        Joining second = new Joining(address(2), ms -> ms, 0);
         second.heard(address(1), Heard.answer(Standing.OUTSIDE, THREE, 0));
         second.heard(address(3), Heard.refusal(0));
         Set<NodeAddress> others = Set.of(address(1), address(3));

@@ -13,10 +13,12 @@ class OpenChecksTest {
 
     @Test
     void aMemberWhoseAnswersTakeLongerThanACheckIsMissedOnlyOnce() {
-        long first = checks.begin("first", MEMBER, 0).orElseThrow();
+        long first = checks.begin("first", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
         assertThat(checks.timedOut(first, 800)).contains(new Word<>("first", false));
-        long second = checks.begin("second", MEMBER, 1_000).orElseThrow();
-        long ofOther = checks.begin("of another member", OTHER, 1_000).orElseThrow();
+        long second =
+                checks.begin("second", MEMBER, 1_000 + OpenChecks.PATIENCE_MS).orElseThrow();
+        long ofOther = checks.begin("of another member", OTHER, 1_000 + OpenChecks.PATIENCE_MS)
+                .orElseThrow();
 
         assertThat(checks.answered(first, MEMBER)).containsExactly(new Word<>("second", true));
         assertThat(checks.timedOut(second, 1_800)).isEmpty();
@@ -25,15 +27,15 @@ class OpenChecksTest {
 
     @Test
     void aVoterThatStoodStillSaysNothing() {
-        long number = checks.begin("question", MEMBER, 0).orElseThrow();
+        long number = checks.begin("question", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
 
         assertThat(checks.timedOut(number, 1_101)).isEmpty();
     }
 
     @Test
     void anotherIncarnationOrAClosedPortIsNoAnswer() {
-        long replaced = checks.begin("replaced", MEMBER, 0).orElseThrow();
-        long closed = checks.begin("closed", MEMBER, 0).orElseThrow();
+        long replaced = checks.begin("replaced", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
+        long closed = checks.begin("closed", MEMBER, OpenChecks.PATIENCE_MS).orElseThrow();
 
         assertThat(checks.answered(replaced, OTHER)).containsExactly(new Word<>("replaced", false));
         assertThat(checks.gone(closed)).contains(new Word<>("closed", false));
