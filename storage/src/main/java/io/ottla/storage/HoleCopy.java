@@ -1,7 +1,7 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -14,7 +14,7 @@ final class HoleCopy {
 
     private final LogView view;
     private final List<LogRepair.Source> sources;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private final long to;
     private long next;
     private boolean mayBeginEarlier;
@@ -28,7 +28,7 @@ final class HoleCopy {
             long to,
             boolean mayBeginEarlier,
             List<LogRepair.Source> sources,
-            CompactionThrottle pace) {
+            IoThrottle pace) {
         this.view = view;
         this.next = from;
         this.to = to;

@@ -1,6 +1,6 @@
 package io.ottla.storage;
 
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,15 +19,14 @@ final class IndexRepair implements SegmentSurvey.Visitor {
     private final int index;
     private final SegmentView segment;
     private final LogRepair.Owner owner;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private final TransactionIndexCheck aborts;
     private final SparseIndexCheck sparse;
     private long otherEpochAt = -1;
     private int otherEpochPosition;
     private long otherEpochsInLog;
 
-    IndexRepair(LogState log, LogView view, int index, LogRepair.Owner owner, CompactionThrottle pace)
-            throws IOException {
+    IndexRepair(LogState log, LogView view, int index, LogRepair.Owner owner, IoThrottle pace) throws IOException {
         this.log = log;
         this.view = view;
         this.index = index;
@@ -58,7 +57,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
 
     /** After the last batch: seals an active segment whose indexes are wrong. Returns whether it must be checked again for that. */
     boolean seal() throws IOException {
-        return isActive() && !wrongFiles().isEmpty() && mend(writer -> writer.seal(segment.segment()));
+        return isActive() && !wrongFiles().isEmpty() && applyRepair(writer -> writer.seal(segment.segment()));
     }
 
     /** After the last batch: rebuilds what is wrong, and returns that. */
@@ -70,7 +69,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
             if (!fault.rebuilt() || view.epochOf(otherEpochAt).isPresent()) {
                 faults.add(fault);
             }
-        } else if (isActive() && !log.epochFileHolds(view) && mend(writer -> log.restoreEpochFile())) {
+        } else if (isActive() && !log.epochFileHolds(view) && applyRepair(writer -> log.restoreEpochFile())) {
             faults.add(fault(LeaderEpochFile.NAME, true));
         }
         List<String> wrong = wrongFiles();
@@ -127,7 +126,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
             }
             beside.flushIndexes();
             SegmentFiles.force(log.context.disk(), log.directory, base, suffix);
-            boolean made = mend(writer -> writer.reindex(segment.segment(), suffix));
+            boolean made = applyRepair(writer -> writer.reindex(segment.segment(), suffix));
             log.context.disk().syncDirectory(log.directory);
             return made;
         } finally {
@@ -150,13 +149,14 @@ final class IndexRepair implements SegmentSurvey.Visitor {
         if (whole && runs.fall() && otherEpochsInLog == 1 && known.isPresent()) {
             return fault(
                     "the leader epoch of the batch at offset " + otherEpochAt,
-                    mend(writer -> writer.restoreEpoch(segment.segment(), otherEpochPosition, known.getAsInt())));
+                    applyRepair(
+                            writer -> writer.restoreEpoch(segment.segment(), otherEpochPosition, known.getAsInt())));
         }
         if (runs.areDamaged(view.epochs())) {
             return new IndexFault(
                     "a batch has a damaged leader epoch; the first that differs is at offset " + otherEpochAt, false);
         }
-        return fault(LeaderEpochFile.NAME, whole && mend(writer -> writer.correctEpochs(runs)));
+        return fault(LeaderEpochFile.NAME, whole && applyRepair(writer -> writer.correctEpochs(runs)));
     }
 
     /** Returns whether the segment is intact. */
@@ -164,7 +164,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
         return SegmentSurvey.visitAll(view, which, pace, visitor);
     }
 
-    private boolean mend(LogMend.Change change) {
-        return owner.mend(new LogMend(view, change));
+    private boolean applyRepair(RepairChange.Change change) {
+        return owner.applyRepair(new RepairChange(view, change));
     }
 }

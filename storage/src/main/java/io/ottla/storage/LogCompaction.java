@@ -4,7 +4,7 @@ import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.CompactionFilter;
 import io.ottla.storage.compaction.CompactionOptions;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.OffsetMap;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.compaction.SegmentGroups;
@@ -114,7 +114,7 @@ public final class LogCompaction {
      * Does the work; to be called once. When it throws, the log is as it was, or partly compacted; files that are left over are deleted by the
      * next attempt or the next opening. Throws {@link StorageException} at a damaged batch or when the disk fails.
      */
-    public CompactionResult run(CompactionOptions options, CompactionThrottle pace, CompactionOwner owner) {
+    public CompactionResult run(CompactionOptions options, IoThrottle pace, CompactionOwner owner) {
         if (cleanable.dirtyBytes() == 0) {
             return new CompactionResult(false, cleanable.firstDirty(), 0, 0, 0, 0, 0);
         }
@@ -150,7 +150,7 @@ public final class LogCompaction {
     }
 
     private CompactionResult compact(
-            CompactionOptions options, CompactionThrottle pace, CompactionOwner owner, BufferSupplier buffers)
+            CompactionOptions options, IoThrottle pace, CompactionOwner owner, BufferSupplier buffers)
             throws IOException {
         long from = cleanable.firstDirty();
         List<AbortedTransaction> aborted = view.abortedTransactions(firstOffset(), cleanable.endOffset())
@@ -187,7 +187,7 @@ public final class LogCompaction {
     }
 
     /** A wrong index would let aborted records replace committed ones, or remove committed ones (safety rule R11). */
-    private void checkTransactionIndexes(long from, long end, CompactionThrottle pace) throws IOException {
+    private void checkTransactionIndexes(long from, long end, IoThrottle pace) throws IOException {
         ProducerReplay replay = new ProducerReplay(context, directory);
         boolean awaitsMarker = false;
         for (int index = 0; index < view.segmentCount(); index++) {

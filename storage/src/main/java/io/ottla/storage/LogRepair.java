@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
@@ -30,13 +30,13 @@ public final class LogRepair {
 
     private final LogState log;
     private final Owner owner;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private final List<IndexFault> indexFaults = new ArrayList<>();
 
     /** The log's single writer. */
     public interface Owner {
-        /** Calls {@link PartitionLog#mend} on its thread, and waits for the result. */
-        boolean mend(LogMend mend);
+        /** Calls {@link PartitionLog#applyRepair} on its thread, and waits for the result. */
+        boolean applyRepair(RepairChange change);
     }
 
     /** Another replica of the partition. */
@@ -57,7 +57,7 @@ public final class LogRepair {
         NEEDS_COPY
     }
 
-    LogRepair(LogState log, Owner owner, CompactionThrottle pace) {
+    LogRepair(LogState log, Owner owner, IoThrottle pace) {
         this.log = log;
         this.owner = owner;
         this.pace = pace;
@@ -78,7 +78,8 @@ public final class LogRepair {
                 indexFaults.addAll(indexes.rebuild());
             }
             boolean holds = found.equals(segment.holes())
-                    || owner.mend(new LogMend(view, !found.isEmpty(), writer -> writer.noteHoles(segment, found)));
+                    || owner.applyRepair(
+                            new RepairChange(view, !found.isEmpty(), writer -> writer.noteHoles(segment, found)));
             // A cut or a deletion during the check looks like damage.
             return holds || (!view.isOutdated() && !segment.segment().log().isGone())
                     ? found.stream()
@@ -204,7 +205,7 @@ public final class LogRepair {
             if (copy.hasTransactions() && log.replayedOverHole) {
                 return Outcome.NEEDS_COPY;
             }
-            if (!owner.mend(patch(view, hole, position, batches))) {
+            if (!owner.applyRepair(patch(view, hole, position, batches))) {
                 return Outcome.NOT_YET;
             }
             position += batches.remaining();
@@ -219,8 +220,8 @@ public final class LogRepair {
         return log.view().holes().contains(hole) ? Outcome.NEEDS_COPY : Outcome.FILLED;
     }
 
-    private static LogMend patch(LogView view, DamagedBytes hole, int position, ByteBuffer batches) {
-        return new LogMend(view, writer -> writer.patch(hole, position, batches));
+    private static RepairChange patch(LogView view, DamagedBytes hole, int position, ByteBuffer batches) {
+        return new RepairChange(view, writer -> writer.patch(hole, position, batches));
     }
 
     private static void force(SegmentView segment) {
@@ -250,7 +251,7 @@ public final class LogRepair {
         }
         long base = BatchHeader.baseOffset(first, 0);
         String suffix = nextSuffix();
-        Optional<LogMending.Refill> refill;
+        Optional<RepairWriter.Refill> refill;
         boolean contradictsIndexes;
         try {
             int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
@@ -261,7 +262,7 @@ public final class LogRepair {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             throw failure;
         }
-        if (refill.isEmpty() || !owner.mend(new LogMend(view, writer -> writer.refill(refill.get())))) {
+        if (refill.isEmpty() || !owner.applyRepair(new RepairChange(view, writer -> writer.refill(refill.get())))) {
             CompactedSegment.delete(log.context.disk(), log.directory, base, suffix);
             return contradictsIndexes ? Outcome.NEEDS_COPY : Outcome.NOT_YET;
         }
@@ -304,7 +305,7 @@ public final class LogRepair {
     }
 
     /** Makes the indexes of a new file, and forces all. Empty if the log has changed. */
-    private Optional<LogMending.Refill> index(
+    private Optional<RepairWriter.Refill> index(
             LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy) throws IOException {
         long end = copy.nextOffset();
         ProducerStates producers = new ProducerStates(log.context.options().maxProducersPerLog());
@@ -328,6 +329,7 @@ public final class LogRepair {
         }
         long undecided = producers.firstUnstableOffset(Long.MAX_VALUE).orElse(end);
         List<Hole> rest = end < hole.to() ? List.of(new Hole.MissingRange(end, hole.to(), undecided)) : List.of();
-        return Optional.of(new LogMending.Refill(hole, segment, suffix, rest, producers, outdatesIndexes(hole, copy)));
+        return Optional.of(
+                new RepairWriter.Refill(hole, segment, suffix, rest, producers, outdatesIndexes(hole, copy)));
     }
 }

@@ -8,7 +8,7 @@ import io.ottla.storage.append.Rejection;
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.Validation;
 import io.ottla.storage.compaction.Cleanable;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.SegmentFacts;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.DiskErrors;
@@ -319,15 +319,15 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /** Checks and repairs this log on another thread; from any thread. */
-    public LogRepair repair(LogRepair.Owner owner, CompactionThrottle pace) {
+    public LogRepair repair(LogRepair.Owner owner, IoThrottle pace) {
         return new LogRepair(log, owner, pace);
     }
 
     /** Makes a change that a {@link LogRepair} asks for. Returns false if it is void, or if the disk is full. */
-    public boolean mend(LogMend mend, long nowMs) {
+    public boolean applyRepair(RepairChange change, long nowMs) {
         requireOpen();
         try {
-            return mend.view.isCurrent(log.truncations) && mend.change.make(new LogMending(log, writer, nowMs));
+            return change.view.isCurrent(log.truncations) && change.change.make(new RepairWriter(log, writer, nowMs));
         } catch (IOException failure) {
             log.failUnlessOutOfSpace("repairing the log", failure);
             return false;

@@ -1,6 +1,6 @@
 package io.ottla.storage;
 
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
@@ -117,7 +117,7 @@ final class ProducerReplay {
     }
 
     /** As {@link #snapshotAt}, the state itself. */
-    Optional<ProducerStates> stateAt(LogView view, long offset, CompactionThrottle pace) throws IOException {
+    Optional<ProducerStates> stateAt(LogView view, long offset, IoThrottle pace) throws IOException {
         try {
             ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
             long from = view.segment(0).baseOffset();
@@ -229,12 +229,7 @@ final class ProducerReplay {
     }
 
     private static void replay(
-            SegmentView segment,
-            long from,
-            long endOffset,
-            ProducerStates producers,
-            CompactionThrottle pace,
-            boolean checks)
+            SegmentView segment, long from, long endOffset, ProducerStates producers, IoThrottle pace, boolean checks)
             throws IOException {
         OpenFile file = segment.acquire();
         try {

@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.StoredRecords;
 import io.ottla.storage.compaction.CompactionFilter;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.TransactionTracker;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.Disk;
@@ -27,7 +27,7 @@ final class SegmentRewrite {
     private final String suffix;
     private final LogConfig config;
     private final SegmentScan scan;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private final CompactionFilter filter;
     private final TransactionTracker transactions;
     private final StoredRecords records;
@@ -39,7 +39,7 @@ final class SegmentRewrite {
             String suffix,
             LogConfig config,
             SegmentScan scan,
-            CompactionThrottle pace,
+            IoThrottle pace,
             CompactionFilter filter,
             TransactionTracker transactions,
             StoredRecords records,

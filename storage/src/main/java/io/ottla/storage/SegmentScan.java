@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
 import io.ottla.storage.batch.ClaimedSizes;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.OpenFile;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
@@ -14,9 +14,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /** Reads the batches of a sealed segment for a compaction, each checked before it is believed. One thread. */
 final class SegmentScan {
     private final LogView view;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
 
-    SegmentScan(LogView view, CompactionThrottle pace) {
+    SegmentScan(LogView view, IoThrottle pace) {
         this.view = view;
         this.pace = pace;
     }

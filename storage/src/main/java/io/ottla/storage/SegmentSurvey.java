@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.Hole.DamagedBytes;
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.OpenFile;
@@ -28,7 +28,7 @@ final class SegmentSurvey {
     private final SegmentView segment;
     private final FileChannel channel;
     private final long endOffset;
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private Optional<IOException> readFailure = Optional.empty();
 
     /** Takes the intact batches. */
@@ -40,7 +40,7 @@ final class SegmentSurvey {
     private record Place(int position, long offset) {}
 
     /** {@code endOffset} is the offset behind the segment's last record. */
-    SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, CompactionThrottle pace) {
+    SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, IoThrottle pace) {
         this.segment = segment;
         this.channel = channel;
         this.endOffset = endOffset;
@@ -48,7 +48,7 @@ final class SegmentSurvey {
     }
 
     /** Shows the visitor the batches of one of the view's segments. Returns whether they are intact. */
-    static boolean visitAll(LogView view, int index, CompactionThrottle pace, Visitor visitor) throws IOException {
+    static boolean visitAll(LogView view, int index, IoThrottle pace, Visitor visitor) throws IOException {
         SegmentView segment = view.segment(index);
         OpenFile file = segment.acquire();
         try {

@@ -1,6 +1,6 @@
 package io.ottla.storage;
 
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.storage.producer.ProducerStates;
@@ -27,7 +27,7 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private final Map<Long, Long> lastMarkerByProducer = new HashMap<>();
     private final List<AbortedTransaction> wanted = new ArrayList<>();
     private final List<AbortedTransaction> rebuilt = new ArrayList<>();
-    private final CompactionThrottle pace;
+    private final IoThrottle pace;
     private @Nullable ProducerStates producers;
     private final boolean unchanged;
     private boolean inconclusive;
@@ -36,8 +36,7 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private long unknownBelow = Long.MIN_VALUE;
 
     /** Below {@code cleanedTo} compaction has removed the aborted records. */
-    TransactionIndexCheck(
-            ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo, CompactionThrottle pace)
+    TransactionIndexCheck(ProducerReplay replay, LogView view, SegmentView segment, long cleanedTo, IoThrottle pace)
             throws IOException {
         this.pace = pace;
         this.replay = replay;

@@ -116,7 +116,7 @@ class CompactedAbortsTest extends LogFixture {
     }
 
     private List<IndexFault> faults() {
-        LogRepair repair = log.repair(mend -> log.mend(mend, NOW), bytes -> {});
+        LogRepair repair = log.repair(change -> log.applyRepair(change, NOW), bytes -> {});
         log.view().segmentBytes().keySet().forEach(repair::check);
         return repair.indexFaults();
     }

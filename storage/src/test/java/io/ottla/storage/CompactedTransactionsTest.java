@@ -87,7 +87,10 @@ class CompactedTransactionsTest {
 
         assertThatThrownBy(() -> compact(log, NOW)).hasMessageContaining(".txnindex");
 
-        log.view().segmentBytes().keySet().forEach(log.repair(mend -> log.mend(mend, NOW), bytes -> {})::check);
+        log.view()
+                .segmentBytes()
+                .keySet()
+                .forEach(log.repair(change -> log.applyRepair(change, NOW), bytes -> {})::check);
         compact(log, NOW);
         assertThat(table(records(log.view()))).containsEntry("tea", "committed");
     }

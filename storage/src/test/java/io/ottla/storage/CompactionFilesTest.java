@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.compaction.CompactionOptions;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.ForceFailedException;
 import io.ottla.storage.disk.StorageException;
@@ -76,7 +76,7 @@ class CompactionFilesTest {
         fill(log);
         List<PartitionLog> renewed = new ArrayList<>();
         List<CompactedSegment> compacted = new ArrayList<>();
-        CompactionThrottle deletingMeanwhile = moved -> {
+        IoThrottle deletingMeanwhile = moved -> {
             if (renewed.isEmpty() && !cleaned("").isEmpty()) {
                 directory.deleteLog(log);
                 renewed.add(directory.openLog(PARTITION, new Uuid(9, 9), COMPACTED, NOW));

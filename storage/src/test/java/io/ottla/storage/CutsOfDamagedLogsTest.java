@@ -183,9 +183,9 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
     void aCheckThatATruncationOvertakesFindsNothing() {
         flip(37, 65, 1);
         LogRepair overtaken = log.repair(
-                mend -> {
+                change -> {
                     log.truncateTo(35);
-                    return log.mend(mend, NOW);
+                    return log.applyRepair(change, NOW);
                 },
                 bytes -> {});
 

@@ -178,7 +178,7 @@ abstract class DamagedLogFixture extends LogFixture {
     }
 
     LogRepair repair() {
-        return log.repair(mend -> log.mend(mend, NOW), bytes -> {});
+        return log.repair(change -> log.applyRepair(change, NOW), bytes -> {});
     }
 
     /** A replica that sends up to three of the batches that it has, and the first bytes of another. */

@@ -350,7 +350,7 @@ class LogSalvageTest extends LogFixture {
         byte[] salvaged = other.disk.content(file(0, SegmentFiles.LOG));
         ByteBuffer empty = ByteBuffer.wrap(salvaged).position(places.get(1L).position());
         reopen();
-        LogRepair repair = log.repair(mend -> log.mend(mend, NOW), bytes -> {});
+        LogRepair repair = log.repair(change -> log.applyRepair(change, NOW), bytes -> {});
 
         assertThat(repair.fill(repair.check(0).get(0), List.of(offset -> empty.slice())))
                 .isEqualTo(LogRepair.Outcome.NEEDS_COPY);
@@ -425,7 +425,7 @@ class LogSalvageTest extends LogFixture {
         for (int start = 0; start < 2; start++) {
             reopen();
             commitAll();
-            LogRepair repair = log.repair(mend -> log.mend(mend, NOW), bytes -> {});
+            LogRepair repair = log.repair(change -> log.applyRepair(change, NOW), bytes -> {});
             places.values().stream().map(Place::segment).distinct().forEach(repair::check);
             assertThat(repair.indexFaults()).as(which).isEmpty();
             assertThat(log.view().holes()).as(which).isEmpty();

@@ -68,7 +68,7 @@ final class SequenceChecks {
 
     /** A check finds nothing wrong with indexes and leader epochs that no fault has damaged. */
     static void indexes(PartitionLog log) {
-        LogRepair repair = log.repair(mend -> log.mend(mend, Fixture.NOW), bytes -> {});
+        LogRepair repair = log.repair(change -> log.applyRepair(change, Fixture.NOW), bytes -> {});
         log.view().segmentBytes().keySet().forEach(repair::check);
         assertThat(repair.indexFaults()).as("false alarms").isEmpty();
     }

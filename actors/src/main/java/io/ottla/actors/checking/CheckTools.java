@@ -5,9 +5,9 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.storage.Hole;
 import io.ottla.storage.IndexFault;
-import io.ottla.storage.LogMend;
 import io.ottla.storage.LogRepair;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.RepairChange;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.Throttle;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +36,7 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
     }
 
     /** Keeps a job below so many bytes a second. */
-    CompactionThrottle pace(double bytesPerSecond) {
+    IoThrottle pace(double bytesPerSecond) {
         Throttle throttle = new Throttle(bytesPerSecond, System.nanoTime());
         return bytes -> {
             for (long waitNanos = throttle.moved(bytes, System.nanoTime());
@@ -64,24 +64,23 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
     }
 
     /** Empty while the replica's log is closed or being moved. */
-    Optional<LogRepair> repair(PartitionHandle replica, CompactionThrottle pace) {
-        return replica.repair(mend -> mend(replica, mend), pace);
+    Optional<LogRepair> repair(PartitionHandle replica, IoThrottle pace) {
+        return replica.repair(change -> applyRepair(replica, change), pace);
     }
 
-    private boolean mend(PartitionHandle replica, LogMend mend) {
+    private boolean applyRepair(PartitionHandle replica, RepairChange change) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
-        replica.tell(new Partition.Mend(mend, done::complete));
+        replica.tell(new Partition.ApplyRepair(change, done::complete));
         return await(done);
     }
 
     /** Checks the segment that holds this offset, and returns its holes. Empty while the log is closed or being moved. */
-    Optional<List<Hole>> check(PartitionHandle replica, long offset, CompactionThrottle pace) {
+    Optional<List<Hole>> check(PartitionHandle replica, long offset, IoThrottle pace) {
         return check(replica, offset, pace, fault -> {});
     }
 
     /** The same, and tells of wrong indexes and leader epochs. */
-    Optional<List<Hole>> check(
-            PartitionHandle replica, long offset, CompactionThrottle pace, Consumer<IndexFault> faults) {
+    Optional<List<Hole>> check(PartitionHandle replica, long offset, IoThrottle pace, Consumer<IndexFault> faults) {
         List<Hole> known = holes(replica);
         Optional<LogRepair> repair = repair(replica, bytes -> {
             checks.checkedBytes.add(bytes);

@@ -10,7 +10,7 @@ import io.ottla.actors.time.Backoff;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Hole;
 import io.ottla.storage.LogRepair;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
@@ -139,7 +139,7 @@ final class Repairs {
     }
 
     private void checkAll(PartitionHandle replica, Collection<Long> segments) {
-        CompactionThrottle pace = tools.pace(BYTES_PER_SECOND);
+        IoThrottle pace = tools.pace(BYTES_PER_SECOND);
         segments.forEach(base -> tools.check(replica, base, pace));
     }
 

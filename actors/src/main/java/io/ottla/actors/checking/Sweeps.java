@@ -3,7 +3,7 @@ package io.ottla.actors.checking;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.storage.Hole;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.disk.StorageException;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +19,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
 
     /** Checks the segments whose moment lies in {@code (afterMs, untilMs]}. */
     void due(CheckSchedule schedule, long afterMs, long untilMs, long bytesPerSecond) {
-        CompactionThrottle pace = tools.pace(
+        IoThrottle pace = tools.pace(
                 Math.max((double) bytesPerSecond, schedule.leastBytesPerSecond(CheckTools.bytes(partitions.all()))));
         for (PartitionHandle replica : partitions.all()) {
             for (long base : CheckTools.segments(replica).keySet()) {
@@ -30,7 +30,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
         }
     }
 
-    private void checkOrWarn(PartitionHandle replica, long base, CompactionThrottle pace) {
+    private void checkOrWarn(PartitionHandle replica, long base, IoThrottle pace) {
         try {
             tools.check(replica, base, pace);
         } catch (StorageException failure) {
@@ -48,7 +48,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
                 .toList();
         check.began(replicas.size(), CheckTools.bytes(replicas));
         CheckTools until = tools.orUntil(check::isFinished);
-        CompactionThrottle throttle = until.pace((double) check.bytesPerSecond());
+        IoThrottle throttle = until.pace((double) check.bytesPerSecond());
         try {
             for (PartitionHandle replica : replicas) {
                 checkWhole(replica, check, until, bytes -> {
@@ -64,7 +64,7 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
         }
     }
 
-    private void checkWhole(PartitionHandle replica, RequestedCheck check, CheckTools until, CompactionThrottle pace) {
+    private void checkWhole(PartitionHandle replica, RequestedCheck check, CheckTools until, IoThrottle pace) {
         TopicPartition partition = replica.id().topicPartition();
         CheckTools.holes(replica).stream()
                 .filter(Hole.MissingRange.class::isInstance)

@@ -1,7 +1,7 @@
 package io.ottla.actors.cleaning;
 
 import io.ottla.actors.health.WorkWatch;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.compaction.Throttle;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** Keeps a cleaner's thread below its bound of bytes a second, and ends its work when the node stops. Never interrupts: that would close files in use. */
-final class CleaningPace implements CompactionThrottle {
+final class CleaningPace implements IoThrottle {
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Throttle throttle;

@@ -264,7 +264,8 @@ public final class BrokerNode<C extends Coordination> {
                 BrokerLink.METADATA,
                 Props.empty());
         system.systemActorOf(
-                NodeDoor.create(identity, contact, parts.metadata(), probe, Courier.get(system)::send, node::tell),
+                HeartbeatResponder.create(
+                        identity, contact, parts.metadata(), probe, Courier.get(system)::send, node::tell),
                 BrokerLink.NODE,
                 Props.empty());
         system.systemActorOf(

@@ -52,7 +52,7 @@ public final class Disks implements AutoCloseable {
     /** The dispatcher of the partition actors of the n-th directory. */
     public static final String DISPATCHER_PREFIX = "ottla.log-dir-dispatcher-";
 
-    private static final int MAX_WISHES = 10_000;
+    private static final int MAX_PREFERENCES = 10_000;
 
     private final List<DiskOfNode> disks;
     private final List<Path> absent;
@@ -62,7 +62,7 @@ public final class Disks implements AutoCloseable {
     private final CompletableFuture<Long> registered = new CompletableFuture<>();
     private final ThreadPoolExecutor moves;
     private final Map<TopicIdPartition, DiskOfNode> places = new HashMap<>();
-    private final Map<TopicPartition, DiskOfNode> wishes = new LinkedHashMap<>();
+    private final Map<TopicPartition, DiskOfNode> preferences = new LinkedHashMap<>();
 
     /** Where a replica lives, and on whose threads. */
     record Place(ReplicaLocation home, String dispatcher) {}
@@ -191,7 +191,7 @@ public final class Disks implements AutoCloseable {
     Place place(TopicIdPartition id, BrokerSettings settings) {
         DiskOfNode disk = places.get(id);
         if (disk == null) {
-            disk = wishes.remove(id.topicPartition());
+            disk = preferences.remove(id.topicPartition());
             if (disk == null || disk.hasFailed() || disk.isCordoned(settings)) {
                 disk = Collections.min(
                         disks,
@@ -230,13 +230,13 @@ public final class Disks implements AutoCloseable {
                         .equals(path.toAbsolutePath().normalize()));
     }
 
-    /** A replica that is not here yet shall live in this directory. The oldest of too many wishes is forgotten. */
-    void wish(TopicPartition partition, DiskOfNode disk) {
-        wishes.remove(partition);
-        if (wishes.size() >= MAX_WISHES) {
-            wishes.remove(wishes.keySet().iterator().next());
+    /** A replica that is not here yet shall live in this directory. The oldest of too many preferences is forgotten. */
+    void prefer(TopicPartition partition, DiskOfNode disk) {
+        preferences.remove(partition);
+        if (preferences.size() >= MAX_PREFERENCES) {
+            preferences.remove(preferences.keySet().iterator().next());
         }
-        wishes.put(partition, disk);
+        preferences.put(partition, disk);
     }
 
     /** The replica lives in this directory from now on. Returns that directory's dispatcher. */

@@ -20,17 +20,17 @@ final class IsolationWatch {
     private final int nodeId;
     private final BrokerParts parts;
     private final PeerProbe probe;
-    private final Dismissals dismissals;
+    private final SuspendedCoordinators coordinators;
     private final Map<Integer, CompletableFuture<Boolean>> probes = new HashMap<>();
     private final Set<Integer> closed = new HashSet<>();
     private long heardAtMs;
     private long silentMs;
 
-    IsolationWatch(int nodeId, BrokerParts parts, PeerProbe probe, Dismissals dismissals) {
+    IsolationWatch(int nodeId, BrokerParts parts, PeerProbe probe, SuspendedCoordinators coordinators) {
         this.nodeId = nodeId;
         this.parts = parts;
         this.probe = probe;
-        this.dismissals = dismissals;
+        this.coordinators = coordinators;
     }
 
     /** Marks the isolated leaders, and those that are not isolated any more. */
@@ -76,7 +76,7 @@ final class IsolationWatch {
             replica.setIsolated(isolated);
             if (isolated) {
                 count++;
-                dismissals.dismiss(replica);
+                coordinators.suspend(replica);
             }
         }
         int before = parts.partitions().isolatedLeaders();

@@ -105,7 +105,7 @@ final class ReplicaMoves {
             return done(Errors.INVALID_REPLICA_ASSIGNMENT);
         }
         if (replica == null) {
-            parts.disks().wish(partition, disk.get());
+            parts.disks().prefer(partition, disk.get());
             return done(Errors.REPLICA_NOT_AVAILABLE);
         }
         // What was on its way to another directory before the node was stopped goes.

@@ -16,7 +16,7 @@ final class SelfCheck {
 
     private final BrokerParts parts;
     private final ControllerContact contact;
-    private final Dismissals dismissals;
+    private final SuspendedCoordinators coordinators;
     private final StallWatch stalls;
     private final IsolationWatch isolation;
     private long lookedAtMs = Uptime.ms();
@@ -29,9 +29,9 @@ final class SelfCheck {
     SelfCheck(int nodeId, BrokerParts parts, ControllerContact contact, PeerProbe probe) {
         this.parts = parts;
         this.contact = contact;
-        this.dismissals = new Dismissals(parts.events());
-        this.stalls = new StallWatch(nodeId, parts, dismissals);
-        this.isolation = new IsolationWatch(nodeId, parts, probe, dismissals);
+        this.coordinators = new SuspendedCoordinators(parts.events());
+        this.stalls = new StallWatch(nodeId, parts, coordinators);
+        this.isolation = new IsolationWatch(nodeId, parts, probe, coordinators);
     }
 
     Behavior<Command> behavior() {
@@ -53,6 +53,6 @@ final class SelfCheck {
         // By then the controller has had its time to move the leaderships.
         contact.lostLeaders(stalls.unreachedFor(2 * stallMs));
         isolation.look(image, contact.heardAtMs(), nowMs, elapsedMs, stallMs);
-        dismissals.recall();
+        coordinators.resume();
     }
 }

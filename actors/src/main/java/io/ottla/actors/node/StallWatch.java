@@ -23,7 +23,7 @@ final class StallWatch {
 
     private final int nodeId;
     private final BrokerParts parts;
-    private final Dismissals dismissals;
+    private final SuspendedCoordinators coordinators;
 
     /** For how long each leader's node has not answered, without the pauses of this process. */
     private final Map<Integer, Long> unreachedMs = new HashMap<>();
@@ -31,10 +31,10 @@ final class StallWatch {
     /** Of the replicas in stalled directories. */
     private final Map<PartitionHandle, Ping> pings = new HashMap<>();
 
-    StallWatch(int nodeId, BrokerParts parts, Dismissals dismissals) {
+    StallWatch(int nodeId, BrokerParts parts, SuspendedCoordinators coordinators) {
         this.nodeId = nodeId;
         this.parts = parts;
-        this.dismissals = dismissals;
+        this.coordinators = coordinators;
     }
 
     /** What to tell the controller; nothing while all is well. */
@@ -108,7 +108,7 @@ final class StallWatch {
                 continue;
             }
             if (partition.leader() != nodeId && replica.supersede(partition.leaderEpoch())) {
-                dismissals.dismiss(replica);
+                coordinators.suspend(replica);
             }
             if (partition.isr().contains(nodeId) && partition.isr().size() > 1) {
                 (partition.leader() == nodeId ? leaders : followers)

@@ -40,8 +40,8 @@ final class ErrorReplies {
             replace.reply().complete(false);
         } else if (command instanceof Partition.FinishCompaction finish) {
             finish.reply().complete(false);
-        } else if (command instanceof Partition.Mend mend) {
-            mend.reply().complete(false);
+        } else if (command instanceof Partition.ApplyRepair repair) {
+            repair.reply().complete(false);
         } else if (command instanceof Partition.Move move) {
             move.reply().complete(error);
         } else if (command instanceof Partition.Close close) {

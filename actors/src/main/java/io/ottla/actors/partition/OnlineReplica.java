@@ -52,8 +52,8 @@ abstract class OnlineReplica implements Role {
             return onExpireProducers(expire);
         } else if (command instanceof Partition.Compaction step) {
             return onCompaction(step);
-        } else if (command instanceof Partition.Mend mend) {
-            return onMend(mend);
+        } else if (command instanceof Partition.ApplyRepair repair) {
+            return onRepair(repair);
         } else if (command instanceof Partition.Trim trim) {
             return onTrim(trim);
         } else if (command instanceof Partition.Move move) {
@@ -96,15 +96,15 @@ abstract class OnlineReplica implements Role {
         return after;
     }
 
-    private Role onMend(Partition.Mend mend) {
+    private Role onRepair(Partition.ApplyRepair repair) {
         Role after = guarded(() -> {
-            boolean made = log.mend(mend.mend());
+            boolean made = log.applyRepair(repair.change());
             publish();
             log.flushes().startIfDue();
-            mend.reply().complete(made);
+            repair.reply().complete(made);
         });
         if (after != this) {
-            ErrorReplies.refuse(mend, Errors.KAFKA_STORAGE_ERROR);
+            ErrorReplies.refuse(repair, Errors.KAFKA_STORAGE_ERROR);
         }
         return after;
     }

@@ -11,7 +11,7 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.storage.CompactedSegment;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogCompaction;
-import io.ottla.storage.LogMend;
+import io.ottla.storage.RepairChange;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.LogDirectory;
@@ -55,7 +55,7 @@ public final class Partition {
                     Trim,
                     ExpireProducers,
                     Compaction,
-                    Mend,
+                    ApplyRepair,
                     Move,
                     FailDisk,
                     Internal {}
@@ -292,7 +292,7 @@ public final class Partition {
             implements Command {}
 
     /** Makes a change that a check or a repair of the log asks for; false when it is void. */
-    public record Mend(LogMend mend, Reply<Boolean> reply) implements Command {}
+    public record ApplyRepair(RepairChange change, Reply<Boolean> reply) implements Command {}
 
     /** The disk of a log directory failed: a replica in it is offline, a move to it ends. */
     public record FailDisk(LogDirectory directory, Throwable cause) implements Command {}

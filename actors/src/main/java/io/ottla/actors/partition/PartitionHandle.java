@@ -15,7 +15,7 @@ import io.ottla.storage.LogRepair;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.compaction.Cleanable;
-import io.ottla.storage.compaction.CompactionThrottle;
+import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.config.LogConfig;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -231,7 +231,7 @@ public final class PartitionHandle {
     }
 
     /** Checks and repairs the log on the caller's thread; empty while it is closed or being moved. */
-    public Optional<LogRepair> repair(LogRepair.Owner owner, CompactionThrottle pace) {
+    public Optional<LogRepair> repair(LogRepair.Owner owner, IoThrottle pace) {
         return Optional.ofNullable(log).map(open -> open.repair(owner, pace));
     }
 

@@ -16,9 +16,9 @@ import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.Deletion;
-import io.ottla.storage.LogMend;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
+import io.ottla.storage.RepairChange;
 import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.AppendResult;
@@ -325,11 +325,11 @@ final class ReplicaLog implements MirrorLog {
     }
 
     /** Makes a change that a check or a repair asks for. What a failed disk cannot read is no damage of this log (safety rule R11). */
-    boolean mend(LogMend mend) {
-        if (mend.findsDamage() && !replica.home().directory().works()) {
+    boolean applyRepair(RepairChange change) {
+        if (change.findsDamage() && !replica.home().directory().works()) {
             throw new StorageException(log.directory() + ": reads fail, and so does a probe of the disk");
         }
-        boolean made = log.mend(mend, replica.nowMs());
+        boolean made = log.applyRepair(change, replica.nowMs());
         tiered.attach();
         return made;
     }

@@ -48,7 +48,7 @@ class MetadataReceiverTest {
     private final CompletableFuture<Boolean> serving = new CompletableFuture<>();
     private final AtomicInteger restarts = new AtomicInteger();
     private final TestInbox<Controller.Command> controller = TestInbox.create();
-    private final ControllerContact contact = NodeDoorTest.contactOf(IDENTITY);
+    private final ControllerContact contact = HeartbeatResponderTest.contactOf(IDENTITY);
     private final BehaviorTestKit<MetadataPart> receiver = BehaviorTestKit.create(MetadataReceiver.create(
             IDENTITY,
             contact,

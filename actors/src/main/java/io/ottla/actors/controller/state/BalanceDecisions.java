@@ -4,8 +4,8 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.Cancels;
+import io.ottla.actors.controller.state.balance.HealingStep;
 import io.ottla.actors.controller.state.balance.Move;
-import io.ottla.actors.controller.state.balance.Repair;
 import io.ottla.actors.controller.state.balance.ReplicaKey;
 import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.Moves;
@@ -67,7 +67,7 @@ public final class BalanceDecisions {
 
     private List<MetadataEvent> repairs(MetadataImage image, BalanceOrders orders) {
         List<PartitionChange> changes = new ArrayList<>();
-        for (Repair repair : orders.repairs()) {
+        for (HealingStep repair : orders.repairs()) {
             find(image, repair.topicId(), repair.partition())
                     .filter(now -> now.partitionEpoch() == repair.partitionEpoch())
                     .flatMap(now -> Moves.begin(draft(image, repair.topicId(), now), now, repair.target())

@@ -70,15 +70,15 @@ public final class BrokerDecisions {
 
     private static PartitionDraft registered(PartitionDraft draft, int id, Findings logs, boolean clean) {
         if (logs.hasLost(draft.place())) {
-            return draft.lose(id);
+            return draft.returnedWithoutLog(id);
         }
         if (logs.hasKept(draft.place())) {
-            draft.keep(id);
+            draft.returnedWithLog(id);
         }
         if (logs.hasAgain(draft.place())) {
-            return draft.regain(id);
+            return draft.foundLostLog(id);
         }
-        return clean ? draft : draft.forget(id);
+        return clean ? draft : draft.mayLackRecords(id);
     }
 
     /** Unfences the registered process of a broker, which may lead what nobody leads; anything else changes nothing. */
@@ -91,7 +91,7 @@ public final class BrokerDecisions {
                         new MetadataEvent.BrokerUnfenced(wanted.id()),
                         partition ->
                                 !partition.hasLeader() && partition.replicas().contains(wanted.id()),
-                        draft -> draft.back(wanted.id()))
+                        draft -> draft.servesAgain(wanted.id()))
                 : List.of();
     }
 

@@ -68,7 +68,7 @@ final class DamageDecisions {
         }
         PartitionRules rules = defaults.of(brokers.image(), topic.name());
         PartitionDraft draft = new PartitionDraft(topic.id(), partition, rules, brokers).ledByOneOf(intact);
-        return (log.needsCopy() && mayRepair(brokers, partition, rules, damaged) ? draft.repair(damaged) : draft)
+        return (log.needsCopy() && mayRepair(brokers, partition, rules, damaged) ? draft.mustCopyAgain(damaged) : draft)
                 .change();
     }
 

@@ -92,7 +92,7 @@ public final class ElectionDecisions {
         }
         PartitionDraft draft =
                 new PartitionDraft(topic.get().id(), partition, defaults.of(image, name.topic()), brokers);
-        wanted.reopenedBy().flatMap(brokers::idOf).ifPresent(draft::back);
+        wanted.reopenedBy().flatMap(brokers::idOf).ifPresent(draft::servesAgain);
         Optional<PartitionChange> change =
                 (kind == Election.PREFERRED ? draft.preferFirst() : draft.uncleanly()).change();
         change.ifPresent(changes::add);

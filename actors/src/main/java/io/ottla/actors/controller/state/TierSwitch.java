@@ -101,7 +101,7 @@ public final class TierSwitch {
                         + " may each lack records that only the store has. Switch tiering off when it has a leader.");
             }
             PartitionDraft draft = new PartitionDraft(topic.id(), partition, ofTopic, brokers);
-            partition.replicas().stream().filter(id -> id != partition.leader()).forEach(draft::lose);
+            partition.replicas().stream().filter(id -> id != partition.leader()).forEach(draft::returnedWithoutLog);
             draft.change().ifPresent(changes::add);
         }
         events.addAll(PartitionSweep.event(changes));

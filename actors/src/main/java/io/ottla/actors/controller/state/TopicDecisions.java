@@ -152,7 +152,7 @@ public final class TopicDecisions {
                         image.topics().topic(id).stream().toList(),
                         partition -> partition.partition() >= firstNew
                                 && partition.isr().stream().anyMatch(one -> !brokers.isActive(one)),
-                        PartitionDraft::forgetInactive);
+                        PartitionDraft::createdWithoutInactive);
     }
 
     /** The balancer leaves partitions that were placed by hand alone (safety rule B4). */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.controller.state.balance.AbsenceBook;
-import io.ottla.actors.controller.state.balance.RepairGoal;
+import io.ottla.actors.controller.state.balance.HealingGoal;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
 import io.ottla.actors.metadata.DrainedBrokers;
@@ -230,18 +230,18 @@ class HealingTest {
 
     @Test
     void onlySoManyPartitionsAreHealedAtOnce() {
-        MetadataImage gone = Clusters.fenced(many(5, 3 * RepairGoal.MAX_AT_ONCE), 3);
+        MetadataImage gone = Clusters.fenced(many(5, 3 * HealingGoal.MAX_AT_ONCE), 3);
 
         MetadataImage healing = after(gone, HEAL_AFTER_MS);
 
         assertThat(Clusters.topic(healing, "orders").partitions())
                 .filteredOn(PartitionImage::isReassigning)
-                .hasSize(RepairGoal.MAX_AT_ONCE);
+                .hasSize(HealingGoal.MAX_AT_ONCE);
     }
 
     @Test
     void aBrokerThatDiesBeforeItHasItsCopiesIsGivenUpHoweverManyThereAre() {
-        MetadataImage gone = Clusters.fenced(many(7, 3 * RepairGoal.MAX_AT_ONCE), 3);
+        MetadataImage gone = Clusters.fenced(many(7, 3 * HealingGoal.MAX_AT_ONCE), 3);
         MetadataImage healing = after(gone, HEAL_AFTER_MS);
         int dead = Clusters.topic(healing, "orders").partitions().stream()
                 .filter(PartitionImage::isReassigning)
@@ -258,9 +258,9 @@ class HealingTest {
 
     @Test
     void movesOfAnOperatorDoNotHoldHealingUp() {
-        MetadataImage image = Clusters.with(many(6, RepairGoal.MAX_AT_ONCE), "calm", 2, List.of(List.of(4, 6)));
+        MetadataImage image = Clusters.with(many(6, HealingGoal.MAX_AT_ONCE), "calm", 2, List.of(List.of(4, 6)));
         MetadataImage moving = image;
-        for (int partition = 0; partition < RepairGoal.MAX_AT_ONCE; partition++) {
+        for (int partition = 0; partition < HealingGoal.MAX_AT_ONCE; partition++) {
             moving = reassigned(moving, partition, 1, 2, 5);
         }
 
@@ -319,8 +319,8 @@ class HealingTest {
     @ValueSource(ints = {1, 2})
     void aSlowIncreaseOfTheReplicationFactorDelaysNeitherHealingNorDecommission(int level) {
         MetadataImage growing = Clusters.with(
-                Clusters.atLevel(many(6, RepairGoal.MAX_AT_ONCE), level), "calm", 2, List.of(List.of(4, 3)));
-        for (int partition = 0; partition < RepairGoal.MAX_AT_ONCE; partition++) {
+                Clusters.atLevel(many(6, HealingGoal.MAX_AT_ONCE), level), "calm", 2, List.of(List.of(4, 3)));
+        for (int partition = 0; partition < HealingGoal.MAX_AT_ONCE; partition++) {
             growing = reassigned(growing, partition, 1, 2, 3, 5);
         }
 

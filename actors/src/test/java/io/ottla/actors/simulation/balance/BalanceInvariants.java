@@ -15,8 +15,8 @@ import io.ottla.actors.controller.BrokerLink.ReplicaDirectory;
 import io.ottla.actors.controller.state.balance.BalanceOrders;
 import io.ottla.actors.controller.state.balance.BalanceSettings;
 import io.ottla.actors.controller.state.balance.Goal;
+import io.ottla.actors.controller.state.balance.HealingStep;
 import io.ottla.actors.controller.state.balance.Move;
-import io.ottla.actors.controller.state.balance.Repair;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
@@ -126,9 +126,9 @@ final class BalanceInvariants {
         }
     }
 
-    private void requireRoomForRepairs(List<Repair> repairs, Map<Integer, List<ReplicaDirectory>> directories) {
+    private void requireRoomForRepairs(List<HealingStep> repairs, Map<Integer, List<ReplicaDirectory>> directories) {
         Map<DiskBroker.Disk, Long> arriving = new HashMap<>();
-        for (Repair repair : repairs) {
+        for (HealingStep repair : repairs) {
             TopicIdPartition id = name(repair);
             PartitionImage partition = cluster.partition(id);
             for (int added : without(repair.target(), partition.replicas())) {
@@ -155,7 +155,7 @@ final class BalanceInvariants {
         }
     }
 
-    private TopicIdPartition name(Repair repair) {
+    private TopicIdPartition name(HealingStep repair) {
         return new TopicIdPartition(
                 repair.topicId(),
                 repair.partition(),
@@ -226,7 +226,7 @@ final class BalanceInvariants {
     }
 
     /** The writer has decided a round's orders. */
-    void rebalanced(MetadataImage before, MetadataImage after, List<Repair> repairs) {
+    void rebalanced(MetadataImage before, MetadataImage after, List<HealingStep> repairs) {
         List<TopicIdPartition> repaired = repairs.stream().map(this::name).toList();
         for (TopicIdPartition id : cluster.sizes.keySet()) {
             PartitionImage was = BalancedCluster.partition(before, id);

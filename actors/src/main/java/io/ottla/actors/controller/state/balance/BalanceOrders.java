@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record BalanceOrders(
         MetadataImage basis,
-        List<Repair> repairs,
+        List<HealingStep> repairs,
         List<Move> start,
         List<ReplicaKey> cancel,
         BalanceRun run,

@@ -46,7 +46,7 @@ public final class Balancer {
         memory.absences = now;
         memory.votes = votes;
         observed = image;
-        return changed || (placed && (hadPatients || RepairGoal.hasWork(image, now)));
+        return changed || (placed && (hadPatients || HealingGoal.hasWork(image, now)));
     }
 
     /** The writer has begun these moves of a round's orders. */

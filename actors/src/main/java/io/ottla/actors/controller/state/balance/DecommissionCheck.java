@@ -108,7 +108,7 @@ public final class DecommissionCheck {
                         || (partition.elr().isEmpty()
                                 ? partition.lastKnownLeader() == broker
                                 : leaving.containsAll(partition.elr())));
-        return RepairStatus.named(partitions(isLast.and((topic, partition) -> shown.test(topic.name()))))
+        return HealingStatus.named(partitions(isLast.and((topic, partition) -> shown.test(topic.name()))))
                 .or(() -> partitions(isLast).stream().findAny().map(hidden -> "topics that you may not describe"))
                 .map(names -> "it has the last complete copy of " + names + " and does not serve it: start the node, or"
                         + " give those records up by deleting the topic or with 'ottla partition elect --unclean',"

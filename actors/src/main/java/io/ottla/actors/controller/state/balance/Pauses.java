@@ -26,7 +26,7 @@ final class Pauses {
     }
 
     /** What makes the plan incomplete, because a broker or a partition is not as it will be. */
-    static Optional<Pause> ofCluster(ClusterModel cluster, RepairGoal repairs) {
+    static Optional<Pause> ofCluster(ClusterModel cluster, HealingGoal repairs) {
         MetadataImage image = cluster.image;
         Set<Integer> drained = DrainedBrokers.of(image);
         List<Integer> down = new ArrayList<>();
@@ -55,12 +55,12 @@ final class Pauses {
     }
 
     /** A partition that healing moves, or that has yet to leave a decommissioned broker. */
-    private static Optional<PartitionModel> healed(RepairGoal repairs, Set<Integer> drained) {
-        return repairs.patients.stream()
-                .filter(patient -> patient.isUnderWay()
-                        || (patient.partition.image.hasLeader()
-                                && !Collections.disjoint(drained, patient.partition.image.replicas())))
-                .map(patient -> patient.partition)
+    private static Optional<PartitionModel> healed(HealingGoal repairs, Set<Integer> drained) {
+        return repairs.planners.stream()
+                .filter(planner -> planner.isUnderWay()
+                        || (planner.partition.image.hasLeader()
+                                && !Collections.disjoint(drained, planner.partition.image.replicas())))
+                .map(planner -> planner.partition)
                 .findFirst();
     }
 }

@@ -20,7 +20,7 @@ final class RoundDraft {
     private final long nowMs;
     private final BalanceRun run;
     private final Optional<Pause> stopped;
-    private final RepairGoal repairs;
+    private final HealingGoal repairs;
     private final Optional<Pause> incomplete;
     private final StatusDraft status;
     private final List<ReplicaKey> cancelled = new ArrayList<>();
@@ -35,19 +35,19 @@ final class RoundDraft {
         settings = cluster.settings;
         run = BalanceRun.of(cluster.image);
         stopped = Pauses.ofAll(cluster.image, settings);
-        repairs = new RepairGoal(cluster, memory.absences);
+        repairs = new HealingGoal(cluster, memory.absences);
         repairs.directories.forEach((broker, places) -> directories.put(broker, new ArrayList<>(places)));
         incomplete = Pauses.ofCluster(cluster, repairs);
         status = new StatusDraft(cluster);
     }
 
     boolean hasPatients() {
-        return !repairs.patients.isEmpty();
+        return !repairs.planners.isEmpty();
     }
 
     Round decide() {
         reviewRunningMoves();
-        RepairStatus repaired = new RepairStatus(cluster, repairs, memory.absences, memory.votes);
+        HealingStatus repaired = new HealingStatus(cluster, repairs, memory.absences, memory.votes);
         Plan plan = new Plan(cluster, memory.movedAtMs.keySet());
         repaired.unmet().forEach(why -> plan.cannotMeet(Goal.REPAIR, why));
         if (settings.mode() != BalanceMode.OFF) {
@@ -85,7 +85,7 @@ final class RoundDraft {
         boolean awaitsReport =
                 cluster.brokers.stream().anyMatch(broker -> broker.active && !cluster.tellsSizes(broker.id));
         return !repairs.starting.isEmpty()
-                || (awaitsReport && !repairs.patients.isEmpty())
+                || (awaitsReport && !repairs.planners.isEmpty())
                 || (ordered && (PauseReason.NO_REPORT.is(pause) || PauseReason.SETTLING.is(pause)));
     }
 

@@ -30,7 +30,7 @@ public final class PartitionDraft {
     private final PartitionImage before;
     private final PartitionRules rules;
     private final BrokerStates brokers;
-    private final Set<Integer> forgotten = new LinkedHashSet<>();
+    private final Set<Integer> lackingRecords = new LinkedHashSet<>();
     private final Set<Integer> offline = new LinkedHashSet<>();
     private final Set<Integer> emptied;
     private List<Integer> replicas;
@@ -112,8 +112,8 @@ public final class PartitionDraft {
     }
 
     /** A broker may hold less than it did: it is neither in sync nor eligible (safety rule M8). */
-    public PartitionDraft forget(int id) {
-        forgotten.add(id);
+    public PartitionDraft mayLackRecords(int id) {
+        lackingRecords.add(id);
         return this;
     }
 
@@ -122,19 +122,19 @@ public final class PartitionDraft {
      * copies, or hand out its offsets again. An operator says who leads. Until it is in sync again, it is the last that an
      * unclean election takes.
      */
-    public PartitionDraft lose(int id) {
+    public PartitionDraft returnedWithoutLog(int id) {
         if (lastKnownLeader == id) {
             lastKnownLeader = PartitionImage.NO_LEADER;
         }
         emptied.add(id);
-        return forget(id);
+        return mayLackRecords(id);
     }
 
     /**
      * A broker comes back with its log. If that is the only replica and was lost before, it may lead again: a node does not create
      * a lost log while the partition has no leader, so this is the original.
      */
-    public PartitionDraft keep(int id) {
+    public PartitionDraft returnedWithLog(int id) {
         if (lastKnownLeader == PartitionImage.NO_LEADER && replicas.equals(List.of(id))) {
             lastKnownLeader = id;
             emptied.remove(id);
@@ -146,10 +146,10 @@ public final class PartitionDraft {
      * A broker comes back with a log that was missing when it was started before: its copy is there again. Where the last leader is
      * not known because it came without its log, that was this one: it stands first for whoever asks for an unclean election.
      */
-    public PartitionDraft regain(int id) {
+    public PartitionDraft foundLostLog(int id) {
         if (lastKnownLeader == id && replicas.size() > 1) {
             // It led last with another log, so this one is older than what the others copied.
-            return lose(id);
+            return returnedWithoutLog(id);
         }
         emptied.remove(id);
         if (lastKnownLeader == PartitionImage.NO_LEADER) {
@@ -158,13 +158,13 @@ public final class PartitionDraft {
             order.add(0, id);
             replicas = List.copyOf(order);
         }
-        return forget(id);
+        return mayLackRecords(id);
     }
 
     /** Brokers that are not there hold nothing of a partition that is new. */
-    public PartitionDraft forgetInactive() {
+    public PartitionDraft createdWithoutInactive() {
         replicas.stream().filter(id -> !brokers.isActive(id)).forEach(id -> {
-            forgotten.add(id);
+            lackingRecords.add(id);
             emptied.add(id);
         });
         return this;
@@ -174,7 +174,7 @@ public final class PartitionDraft {
     public PartitionDraft offline(int id) {
         offline.add(id);
         emptied.add(id);
-        return forget(id);
+        return mayLackRecords(id);
     }
 
     /** One of these replicas of the ISR shall lead. */
@@ -187,14 +187,14 @@ public final class PartitionDraft {
      * A damaged replica shall be copied again (safety rule R11). It cuts its log before its first fetch in the new leader epoch, which
      * voids every proposal to take it back into the ISR.
      */
-    public PartitionDraft repair(int id) {
+    public PartitionDraft mustCopyAgain(int id) {
         endsEpoch = true;
         emptied.add(id);
-        return forget(id);
+        return mayLackRecords(id);
     }
 
     /** A broker serves again. The last leader may read what it could not read before. */
-    public PartitionDraft back(int id) {
+    public PartitionDraft servesAgain(int id) {
         returned = id;
         if (id == lastKnownLeader) {
             emptied.remove(id);
@@ -241,7 +241,7 @@ public final class PartitionDraft {
         if (tiers.serves(leader) || replicas.stream().noneMatch(id -> mayLead(id) && tiers.serves(id))) {
             return this;
         }
-        return isr.size() == 1 && before.elr().isEmpty() ? forget(leader) : ledWithStore();
+        return isr.size() == 1 && before.elr().isEmpty() ? mayLackRecords(leader) : ledWithStore();
     }
 
     /**
@@ -289,7 +289,7 @@ public final class PartitionDraft {
         isr = isr.stream()
                 .filter(id -> replicas.contains(id)
                         && brokers.isUnfenced(id)
-                        && !forgotten.contains(id)
+                        && !lackingRecords.contains(id)
                         && !offline.contains(id))
                 .toList();
         do {
@@ -320,14 +320,7 @@ public final class PartitionDraft {
     private void elect() {
         boolean leaderCanStay = isr.contains(leader);
         Optional<Elected> elected = new LeaderElection(
-                        replicas,
-                        isr,
-                        elr(),
-                        leader,
-                        candidateOfOld(),
-                        incomplete(),
-                        this::logs,
-                        this::needsMissingStore)
+                        replicas, isr, elr(), leader, formerLeader(), incomplete(), this::logs, this::needsMissingStore)
                 .elect(this::mayLead, preferred, unclean && !leaderCanStay, id -> asked || !adding.contains(id));
         if (elected.isPresent()) {
             Ground ground = elected.get().ground();
@@ -356,7 +349,7 @@ public final class PartitionDraft {
     }
 
     /** Who led before there was no leader; while there was one until now, it may yet be missing. */
-    private int candidateOfOld() {
+    private int formerLeader() {
         return before.hasLeader() ? PartitionImage.NO_LEADER : lastKnownLeader;
     }
 
@@ -417,7 +410,7 @@ public final class PartitionDraft {
         }
         Set<Integer> candidates = new LinkedHashSet<>(before.elr());
         candidates.addAll(before.isr());
-        candidates.removeAll(forgotten);
+        candidates.removeAll(lackingRecords);
         isr.forEach(candidates::remove);
         candidates.retainAll(replicas);
         return List.copyOf(candidates);

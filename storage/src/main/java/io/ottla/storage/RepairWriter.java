@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Carries out a {@link LogMend}. After a crash at any point the log has the same hole or a smaller one. Used by the log's single writer. */
-final class LogMending {
+/** Carries out a {@link RepairChange}. After a crash at any point the log has the same hole or a smaller one. Used by the log's single writer. */
+final class RepairWriter {
     private final LogState log;
     private final LogWriter writer;
     private final Disk disk;
@@ -33,7 +33,7 @@ final class LogMending {
             ProducerStates producers,
             boolean outdatesIndexes) {}
 
-    LogMending(LogState log, LogWriter writer, long nowMs) {
+    RepairWriter(LogState log, LogWriter writer, long nowMs) {
         this.log = log;
         this.writer = writer;
         this.disk = log.context.disk();

@@ -10,4 +10,4 @@ import org.apache.kafka.common.Uuid;
  * @param partitionEpoch the state that it was planned on; it is void for any other
  * @param target the brokers that shall have the partition, in the place of any reassignment under way
  */
-public record Repair(Uuid topicId, int partition, int partitionEpoch, List<Integer> target, Mover mover) {}
+public record HealingStep(Uuid topicId, int partition, int partitionEpoch, List<Integer> target, Mover mover) {}

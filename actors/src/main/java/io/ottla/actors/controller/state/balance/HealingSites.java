@@ -1,6 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.state.balance.RepairGoal.Roster;
+import io.ottla.actors.controller.state.balance.HealingGoal.Roster;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the brokers for the replicas that a repair adds: one with room, in a rack that the partition lacks, and with the least load. */
-final class RepairSites {
+final class HealingSites {
     private final ClusterModel cluster;
     private final Roster roster;
     private final List<BrokerModel> sites;
@@ -17,7 +17,7 @@ final class RepairSites {
     /** The weight of an average replica; at least 1. */
     private final double meanWeight;
 
-    RepairSites(ClusterModel cluster, Roster roster) {
+    HealingSites(ClusterModel cluster, Roster roster) {
         this.cluster = cluster;
         this.roster = roster;
         sites = cluster.brokers.stream().filter(broker -> broker.active).toList();
@@ -102,7 +102,7 @@ final class RepairSites {
     }
 
     /** Why no broker was chosen; empty if none is missing, or a report is awaited. */
-    Optional<RepairObstacle> obstacle(PartitionModel partition) {
+    Optional<HealingObstacle> obstacle(PartitionModel partition) {
         List<BrokerModel> others =
                 sites.stream().filter(site -> !has(partition, site)).toList();
         if (others.isEmpty() || others.stream().anyMatch(site -> !cluster.tellsSizes(site.id))) {
@@ -113,11 +113,11 @@ final class RepairSites {
                 .filter(DirectoryModel::isOpen)
                 .toList();
         if (open.isEmpty()) {
-            return Optional.of(RepairObstacle.NO_DIRECTORY);
+            return Optional.of(HealingObstacle.NO_DIRECTORY);
         }
         boolean known = partition.image.isr().stream().anyMatch(cluster::tellsSizes)
                 && open.stream().noneMatch(directory -> directory.awaitsUnknownBytes);
-        return known ? Optional.of(RepairObstacle.NO_ROOM) : Optional.empty();
+        return known ? Optional.of(HealingObstacle.NO_ROOM) : Optional.empty();
     }
 
     /** Whether the directory to which a copy goes has failed, or is fuller than a repair may make it. */

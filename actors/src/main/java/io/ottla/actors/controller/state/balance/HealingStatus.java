@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Tells people how repairs and decommissions stand, and what they can do where one is stuck. */
-record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences, KnownVotes votes) {
+record HealingStatus(ClusterModel cluster, HealingGoal repairs, Absences absences, KnownVotes votes) {
     private static final int NAMED = 3;
 
     /** Why partitions stay without their replicas. A decommission tells of its own. */
@@ -25,8 +25,8 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
                             + ", or take those that will not come again out of the"
                             + " cluster with 'ottla cluster decommission ID'");
         }
-        unmet.addAll(obstacles(repairs.patients.stream()
-                .filter(patient -> patient.partition.image.replicas().stream().noneMatch(drained::contains))
+        unmet.addAll(obstacles(repairs.planners.stream()
+                .filter(planner -> planner.partition.image.replicas().stream().noneMatch(drained::contains))
                 .toList()));
         return unmet;
     }
@@ -41,11 +41,11 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
     }
 
     private Decommission decommission(int broker) {
-        List<Patient> held = repairs.patients.stream()
-                .filter(patient -> patient.partition.image.replicas().contains(broker))
+        List<HealingPlanner> held = repairs.planners.stream()
+                .filter(planner -> planner.partition.image.replicas().contains(broker))
                 .toList();
         long bytes = held.stream()
-                .mapToLong(patient -> Math.max(0, patient.partition.bytes - patient.partition.copiedBytes))
+                .mapToLong(planner -> Math.max(0, planner.partition.bytes - planner.partition.copiedBytes))
                 .sum();
         DecommissionCheck check = new DecommissionCheck(cluster.image, votes, broker);
         List<String> obstacles = new ArrayList<>(obstacles(held));
@@ -55,7 +55,7 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
             return new Decommission(broker, Decommission.EMPTY, 0, 0, false, afterEmptying(broker));
         }
         boolean moves = obstacles.isEmpty()
-                || held.stream().anyMatch(patient -> patient.obstacle == null && patient.isUnderWay());
+                || held.stream().anyMatch(planner -> planner.obstacle == null && planner.isUnderWay());
         return new Decommission(
                 broker,
                 moves ? Decommission.MOVING : Decommission.STUCK,
@@ -73,19 +73,19 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
                 + "stop the node and run 'ottla cluster decommission " + broker + "' again, or keep it with --undo";
     }
 
-    private List<String> obstacles(List<Patient> patients) {
+    private List<String> obstacles(List<HealingPlanner> planners) {
         List<String> words = new ArrayList<>();
-        for (RepairObstacle obstacle : RepairObstacle.values()) {
-            List<String> names = patients.stream()
-                    .filter(patient -> patient.obstacle == obstacle)
-                    .map(patient -> patient.partition.name())
+        for (HealingObstacle obstacle : HealingObstacle.values()) {
+            List<String> names = planners.stream()
+                    .filter(planner -> planner.obstacle == obstacle)
+                    .map(planner -> planner.partition.name())
                     .toList();
             named(names).ifPresent(some -> words.add(why(obstacle, some)));
         }
         return words;
     }
 
-    private String why(RepairObstacle obstacle, String partitions) {
+    private String why(HealingObstacle obstacle, String partitions) {
         return switch (obstacle) {
             case NO_LEADER ->
                 "there is no leader to copy " + partitions + " from: start the nodes that have the records, run"
@@ -106,9 +106,9 @@ record RepairStatus(ClusterModel cluster, RepairGoal repairs, Absences absences,
     }
 
     private Set<Integer> lagging() {
-        return repairs.patients.stream()
-                .filter(patient -> patient.obstacle == RepairObstacle.OUT_OF_SYNC)
-                .flatMap(patient -> patient.lagging().stream())
+        return repairs.planners.stream()
+                .filter(planner -> planner.obstacle == HealingObstacle.OUT_OF_SYNC)
+                .flatMap(planner -> planner.lagging().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

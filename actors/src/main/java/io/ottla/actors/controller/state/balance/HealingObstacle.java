@@ -1,7 +1,7 @@
 package io.ottla.actors.controller.state.balance;
 
 /** What keeps a partition from getting its replicas until an operator acts. */
-enum RepairObstacle {
+enum HealingObstacle {
     /** A replica has to leave, and there is no leader to copy from. */
     NO_LEADER,
     /** A replica has to leave, and the brokers that would have the partition are down. */

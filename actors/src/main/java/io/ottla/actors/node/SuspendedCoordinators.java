@@ -10,23 +10,23 @@ import java.util.Set;
  * Ends the coordinators of leaders that send their clients away, and starts them again when those serve again. The replicas' actors
  * know of neither. Part of {@link SelfCheck}.
  */
-final class Dismissals {
+final class SuspendedCoordinators {
     private final PartitionEvents events;
-    private final Set<PartitionHandle> dismissed = new HashSet<>();
+    private final Set<PartitionHandle> suspended = new HashSet<>();
 
-    Dismissals(PartitionEvents events) {
+    SuspendedCoordinators(PartitionEvents events) {
         this.events = events;
     }
 
-    void dismiss(PartitionHandle replica) {
-        if (dismissed.add(replica)) {
+    void suspend(PartitionHandle replica) {
+        if (suspended.add(replica)) {
             events.resigned(replica);
         }
     }
 
-    /** Looks for those that serve again. A replica may have been elected anew just before it was dismissed. */
-    void recall() {
-        dismissed.removeIf(replica -> {
+    /** Looks for those that serve again. A replica may have been elected anew just before it was suspended. */
+    void resume() {
+        suspended.removeIf(replica -> {
             PartitionView leading = replica.leadingView();
             if (leading != null) {
                 events.leading(replica, leading.leaderEpoch());

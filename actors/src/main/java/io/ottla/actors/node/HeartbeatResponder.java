@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * Answers the controller's heartbeats and probe requests. It is a separate actor so that a large metadata change does
  * not delay them.
  */
-final class NodeDoor {
+final class HeartbeatResponder {
     private final NodeIdentity identity;
     private final ControllerContact contact;
     private final MetadataCache metadata;
@@ -29,7 +29,7 @@ final class NodeDoor {
     private final BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers;
     private final Consumer<NodeActor.Command> node;
 
-    private NodeDoor(
+    private HeartbeatResponder(
             NodeIdentity identity,
             ControllerContact contact,
             MetadataCache metadata,
@@ -52,14 +52,14 @@ final class NodeDoor {
             PeerProbe probe,
             BiConsumer<ActorRef<HeartbeatAnswer>, HeartbeatAnswer> answers,
             Consumer<NodeActor.Command> node) {
-        NodeDoor door = new NodeDoor(identity, contact, metadata, probe, answers, node);
+        HeartbeatResponder responder = new HeartbeatResponder(identity, contact, metadata, probe, answers, node);
         return Behaviors.receive(ToNode.class)
                 .onMessage(Heartbeat.class, heartbeat -> {
-                    door.onHeartbeat(heartbeat);
+                    responder.onHeartbeat(heartbeat);
                     return Behaviors.same();
                 })
                 .onMessage(Look.class, look -> {
-                    door.onLook(look);
+                    responder.onLook(look);
                     return Behaviors.same();
                 })
                 .onMessage(AskLogs.class, question -> {

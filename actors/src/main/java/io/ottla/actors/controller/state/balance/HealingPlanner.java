@@ -1,6 +1,6 @@
 package io.ottla.actors.controller.state.balance;
 
-import io.ottla.actors.controller.state.balance.RepairGoal.Roster;
+import io.ottla.actors.controller.state.balance.HealingGoal.Roster;
 import io.ottla.actors.controller.state.partition.Moves;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
@@ -21,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Every step is a reassignment of a partition that has a leader. Nothing is taken away before all that stay are in sync.
  */
-final class Patient {
+final class HealingPlanner {
     final PartitionModel partition;
 
     /** Why it cannot go on; null if it can, or waits for something that ends by itself. */
     @Nullable
-    RepairObstacle obstacle;
+    HealingObstacle obstacle;
 
     private final PartitionImage image;
     private final Roster roster;
     private final int wanted;
 
-    Patient(PartitionModel partition, Roster roster) {
+    HealingPlanner(PartitionModel partition, Roster roster) {
         this.partition = partition;
         this.roster = roster;
         image = partition.image;
@@ -59,10 +59,10 @@ final class Patient {
     }
 
     /** The brokers that shall have it next; empty if it is well or must wait. */
-    Optional<List<Integer>> plan(RepairSites sites) {
+    Optional<List<Integer>> plan(HealingSites sites) {
         Optional<List<Integer>> target = Optional.empty();
         if (!image.hasLeader()) {
-            obstacle = hasLeaving() ? RepairObstacle.NO_LEADER : null;
+            obstacle = hasLeaving() ? HealingObstacle.NO_LEADER : null;
         } else if (!image.isReassigning()) {
             target = withMore(sites).or(this::withoutSurplus);
         } else if (Moves.onlyAdds(image)) {
@@ -77,15 +77,15 @@ final class Patient {
         if (target.isPresent()) {
             obstacle = null;
         } else if (obstacle == null && hasLeaving() && waitsForAbsent()) {
-            obstacle = RepairObstacle.BROKERS_DOWN;
+            obstacle = HealingObstacle.BROKERS_DOWN;
         } else if (obstacle == null && hasLeaving() && !lagging().isEmpty()) {
-            obstacle = RepairObstacle.OUT_OF_SYNC;
+            obstacle = HealingObstacle.OUT_OF_SYNC;
         }
         return target;
     }
 
     /** Healing spreads the preferred leaders when a partition grows, and when its first replica leaves. */
-    List<Integer> ordered(List<Integer> target, RepairSites sites) {
+    List<Integer> ordered(List<Integer> target, HealingSites sites) {
         boolean grows = target.size() > image.replicas().size() && target.size() <= wanted;
         boolean losesFirst = !target.contains(image.replicas().get(0));
         return !image.isReassigning() && !image.pinned() && (grows || losesFirst)
@@ -103,13 +103,13 @@ final class Patient {
         return decommission ? Mover.DECOMMISSION : Mover.HEALING;
     }
 
-    private Optional<List<Integer>> withMore(RepairSites sites) {
+    private Optional<List<Integer>> withMore(HealingSites sites) {
         List<Integer> kept = staying(image.replicas());
         List<Integer> added = choose(sites, wanted - kept.size(), kept);
         return added.isEmpty() ? Optional.empty() : Optional.of(joined(image.replicas(), added));
     }
 
-    private List<Integer> choose(RepairSites sites, int count, List<Integer> neighbours) {
+    private List<Integer> choose(HealingSites sites, int count, List<Integer> neighbours) {
         if (count <= 0) {
             return List.of();
         }
@@ -138,7 +138,7 @@ final class Patient {
     }
 
     /** Gives up a copy whose disk is full (safety rule B7), or that replaces a broker which is back. */
-    private Optional<List<Integer>> withoutUselessTargets(RepairSites sites) {
+    private Optional<List<Integer>> withoutUselessTargets(HealingSites sites) {
         if (!image.isMovedBy(Mover.HEALING) && !image.isMovedBy(Mover.DECOMMISSION)) {
             return Optional.empty();
         }
@@ -160,7 +160,7 @@ final class Patient {
      * An operator's move does not wait for a broker that is gone for good, and what it has reached stays: in the place of the lost
      * one a copy is kept that was to go, or another broker gets it.
      */
-    private Optional<List<Integer>> aroundTheLost(RepairSites sites) {
+    private Optional<List<Integer>> aroundTheLost(HealingSites sites) {
         List<Integer> target = Moves.target(image);
         List<Integer> kept = staying(target);
         int missing = target.size() - kept.size();

@@ -3,21 +3,21 @@ package io.ottla.storage;
 import java.io.IOException;
 
 /** A change that a {@link LogRepair} asks of the log's single writer. It is void if the log was cut since its view. */
-public final class LogMend {
+public final class RepairChange {
     final LogView view;
     final Change change;
     private final boolean findsDamage;
 
     /** Returns false, and has done nothing, if the log is not what the change was made for. */
     interface Change {
-        boolean make(LogMending log) throws IOException;
+        boolean make(RepairWriter log) throws IOException;
     }
 
-    LogMend(LogView view, Change change) {
+    RepairChange(LogView view, Change change) {
         this(view, false, change);
     }
 
-    LogMend(LogView view, boolean findsDamage, Change change) {
+    RepairChange(LogView view, boolean findsDamage, Change change) {
         this.view = view;
         this.findsDamage = findsDamage;
         this.change = change;

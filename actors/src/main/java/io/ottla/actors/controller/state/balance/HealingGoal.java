@@ -18,18 +18,18 @@ import java.util.Set;
  * Gives every partition the copies that its topic asks for (safety rule R6): when a broker is lost, unregistered or decommissioned, and when
  * brokers have joined that a clamped topic was waiting for (C7). It is planned before all other goals, in every mode and at every level.
  */
-public final class RepairGoal {
+public final class HealingGoal {
     /** The most partitions that get new replicas at once for each {@link Purpose}, so that the cluster keeps serving. */
     public static final int MAX_AT_ONCE = 100;
 
     /** The steps that begin now. */
-    final List<Repair> starting = new ArrayList<>();
+    final List<HealingStep> starting = new ArrayList<>();
 
     /** For brokers with several directories, where the new replicas go. */
     final Map<Integer, List<ReplicaDirectory>> directories = new HashMap<>();
 
     /** The partitions that do not have the replicas they should, the most urgent first. */
-    final List<Patient> patients = new ArrayList<>();
+    final List<HealingPlanner> planners = new ArrayList<>();
 
     private final Map<Purpose, Integer> running = new EnumMap<>(Purpose.class);
 
@@ -47,20 +47,20 @@ public final class RepairGoal {
     }
 
     /** Plans all steps, and reserves their bytes in the model. */
-    RepairGoal(ClusterModel cluster, Absences absences) {
+    HealingGoal(ClusterModel cluster, Absences absences) {
         Roster roster = new Roster(cluster.image, absences);
         for (PartitionModel partition : cluster.partitions) {
             if (roster.needsLook(partition.topic, partition.image)) {
-                patients.add(new Patient(partition, roster));
+                planners.add(new HealingPlanner(partition, roster));
                 if (Moves.onlyAdds(partition.image)) {
                     takeSlot(Purpose.of(partition, partition.image.replicas()));
                 }
             }
         }
         // Where room is scarce, it goes to these first.
-        patients.sort(Comparator.comparing(patient -> !patient.isUrgent()));
-        RepairSites sites = new RepairSites(cluster, roster);
-        patients.forEach(patient -> patient.plan(sites).ifPresent(target -> begin(patient, target, sites)));
+        planners.sort(Comparator.comparing(planner -> !planner.isUrgent()));
+        HealingSites sites = new HealingSites(cluster, roster);
+        planners.forEach(planner -> planner.plan(sites).ifPresent(target -> begin(planner, target, sites)));
     }
 
     /** Whether a round may find something to do. It costs much less than a round. */
@@ -70,19 +70,19 @@ public final class RepairGoal {
                 .anyMatch(topic -> topic.partitions().stream().anyMatch(one -> roster.needsLook(topic, one)));
     }
 
-    private void begin(Patient patient, List<Integer> target, RepairSites sites) {
-        PartitionModel partition = patient.partition;
+    private void begin(HealingPlanner planner, List<Integer> target, HealingSites sites) {
+        PartitionModel partition = planner.partition;
         PartitionImage image = partition.image;
         // A running move is changed despite the limit: giving up its target may be what makes room.
         if (!image.isReassigning() && !takeSlot(Purpose.of(partition, target))) {
             return;
         }
-        starting.add(new Repair(
+        starting.add(new HealingStep(
                 partition.topic.id(),
                 image.partition(),
                 image.partitionEpoch(),
-                patient.ordered(target, sites),
-                patient.mover()));
+                planner.ordered(target, sites),
+                planner.mover()));
         for (ReplicaModel replica : partition.replicas) {
             DirectoryModel directory = replica.directory;
             if (directory != null

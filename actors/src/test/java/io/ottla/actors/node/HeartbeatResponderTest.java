@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-class NodeDoorTest {
+class HeartbeatResponderTest {
     private static final NodeIdentity IDENTITY = new NodeIdentity(
             1,
             "cluster",
@@ -42,12 +42,12 @@ class NodeDoorTest {
     private final ControllerContact contact = contactOf(IDENTITY);
     private final TestInbox<HeartbeatAnswer> answers = TestInbox.create();
     private final List<NodeActor.Command> heard = new ArrayList<>();
-    private final BehaviorTestKit<ToNode> door = BehaviorTestKit.create(
-            NodeDoor.create(IDENTITY, contact, new MetadataCache(), new ScriptedProbe(), ActorRef::tell, heard::add));
+    private final BehaviorTestKit<ToNode> responder = BehaviorTestKit.create(HeartbeatResponder.create(
+            IDENTITY, contact, new MetadataCache(), new ScriptedProbe(), ActorRef::tell, heard::add));
 
     @Test
     void aNodeThatIsWellAnswersHeartbeats() {
-        door.run(heartbeat());
+        responder.run(heartbeat());
 
         answers.expectMessage(new HeartbeatAnswer(
                 1,
@@ -66,7 +66,7 @@ class NodeDoorTest {
     void aNodeThatHasLostAPartAnswersNoneAsIfItWereWell() {
         contact.silence();
 
-        door.run(heartbeat());
+        responder.run(heartbeat());
 
         assertThat(answers.hasMessages()).isFalse();
         assertThat(heard).isEmpty();
@@ -74,20 +74,20 @@ class NodeDoorTest {
 
     @Test
     void anotherClustersControllerGetsNoAnswerAndItsHigherEpochIsNotKept() {
-        door.run(heartbeat(99, Optional.of("other"), 3, UUID.randomUUID()));
+        responder.run(heartbeat(99, Optional.of("other"), 3, UUID.randomUUID()));
         assertThat(answers.hasMessages()).isFalse();
         assertThat(heard).isEmpty();
 
-        door.run(heartbeat());
+        responder.run(heartbeat());
         assertThat(answers.hasMessages()).isTrue();
     }
 
     @Test
     void anOlderControllerIsAnsweredOnlyIfItKnowsThisProcess() {
-        door.run(heartbeat(99, Optional.empty(), 3, UUID.randomUUID()));
+        responder.run(heartbeat(99, Optional.empty(), 3, UUID.randomUUID()));
         assertThat(answers.hasMessages()).isFalse();
 
-        door.run(heartbeat(5, Optional.empty(), 1, IDENTITY.incarnation()));
+        responder.run(heartbeat(5, Optional.empty(), 1, IDENTITY.incarnation()));
         assertThat(answers.hasMessages()).isTrue();
     }
 
@@ -95,7 +95,7 @@ class NodeDoorTest {
     void aHeartbeatForAnotherBrokerIsAnsweredWithWhoWasAsked() {
         Heartbeat forAnother = heartbeat(5, Optional.of("cluster"), 2, UUID.randomUUID());
 
-        door.run(forAnother);
+        responder.run(forAnother);
 
         assertThat(answers.receiveMessage().asked()).isEqualTo(forAnother.to());
         assertThat(heard).isEmpty();
