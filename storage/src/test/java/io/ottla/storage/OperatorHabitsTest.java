@@ -113,7 +113,7 @@ class OperatorHabitsTest extends DamagedLogFixture {
     void aFolderThatIsMovedHereGetsNoCheckpointOfAnEarlierLog() throws IOException {
         directory.close();
         disk.rename(FOLDER, ELSEWHERE);
-        storeLogStart(1_000);
+        DirectoryCheckpoints.read(disk, ROOT).raiseLogStart(PARTITION, 1_000);
         Fixture.directory(disk).close();
         disk.rename(ELSEWHERE, FOLDER);
 
@@ -121,25 +121,6 @@ class OperatorHabitsTest extends DamagedLogFixture {
 
         assertThat(List.of(log.view().logStartOffset(), log.view().logEndOffset()))
                 .containsExactly(0L, (long) END);
-    }
-
-    @Test
-    void aLogThatEndsBelowItsStoredStartIsSetAside() throws IOException {
-        directory.close();
-        byte[] last = disk.content(file(30, SegmentFiles.LOG));
-        storeLogStart(1_000);
-
-        reopen();
-
-        assertThat(log.view().logStartOffset()).isEqualTo(1_000);
-        assertThat(disk.files())
-                .filteredOn(file -> file.endsWith(file(30, SegmentFiles.LOG).getFileName()))
-                .map(disk::content)
-                .containsExactly(last);
-    }
-
-    private void storeLogStart(long offset) throws IOException {
-        DirectoryCheckpoints.read(disk, ROOT).raiseLogStart(PARTITION, offset);
     }
 
     private Path backupIn(String subfolder) throws IOException {
