@@ -11,7 +11,7 @@ import java.util.List;
  * that the logs hold and the recovered metadata does not. Both skip ahead, so that none is used twice.
  */
 public final class AfterRecovery {
-    /** So many producer ids are skipped. */
+    /** How many producer ids are skipped. */
     public static final long PRODUCER_IDS = 1_000_000_000;
 
     private static final int LEADER_EPOCHS = 100_000;

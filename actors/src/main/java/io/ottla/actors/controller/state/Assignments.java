@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Replica assignments against the brokers there are: made by {@link Placement}, or checked when given by hand. */
+/** Makes the replica assignments of new partitions with {@link Placement}, and checks manual assignments. */
 final class Assignments {
     private final MetadataImage image;
     private final BrokerLoads loads;
@@ -23,10 +23,10 @@ final class Assignments {
     }
 
     /**
-     * Places new partitions on the registered brokers, also on those that are not awake: they catch up when they are back, and
-     * until then the partition does not take for granted what it lacks.
+     * Places new partitions on the registered brokers, including fenced ones. A replica on a fenced broker stays outside the ISR until the
+     * broker has returned and caught up.
      *
-     * @param clamped whether fewer copies than asked for will do while fewer brokers are registered (safety rule C7)
+     * @param clamped whether to place fewer replicas than asked for if too few brokers are registered (safety rule C7)
      */
     List<List<Integer>> place(int count, int replicationFactor, boolean clamped, int start) {
         if (replicationFactor < 1 || replicationFactor > Short.MAX_VALUE) {
@@ -90,7 +90,7 @@ final class Assignments {
         });
     }
 
-    /** The brokers that may be given replicas: those that can take them now, or those that will when they are back. */
+    /** The brokers that may get replicas: either the active ones, or those that are fenced or in controlled shutdown. */
     private List<Placement.Site> sites(boolean active) {
         BrokerStates brokers = new BrokerStates(image);
         Set<Integer> drained = DrainedBrokers.of(image);

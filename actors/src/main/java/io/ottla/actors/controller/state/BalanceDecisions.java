@@ -33,11 +33,14 @@ import org.apache.kafka.common.Uuid;
 public final class BalanceDecisions {
     private final PartitionRules defaults;
 
-    /** The metadata on which moves last began. A round that has not seen them would begin too many (safety rule B3). */
+    /**
+     * The sequence number of the image on which moves last began. A round that has not seen those moves is refused, because it would begin
+     * too many (safety rule B3).
+     */
     private long lastStartAt = -1;
 
     /**
-     * A round's orders. Never leaves the controller's node.
+     * The command that carries a round's orders. It never leaves the controller's node.
      *
      * @param begun is told the moves that began, once they are committed
      */
@@ -99,7 +102,8 @@ public final class BalanceDecisions {
         List<MetadataEvent> events = new ArrayList<>(PartitionSweep.event(changes));
         events.addAll(ofRun);
         if (!ofRun.isEmpty() && orders.electsLeaders() && !orders.run().isActive()) {
-            // Healing may have changed preferred leaders that would wait for the next leader balance.
+            // The run ends. Elect the preferred leaders that healing may have changed now, and not at the next leader
+            // balance.
             events.addAll(new LeaderBalance(defaults).round(MetadataReplay.replay(image, events)));
         }
         return new EventsAndReply(events, unused -> command.begun().accept(begun));
@@ -145,7 +149,10 @@ public final class BalanceDecisions {
         return (elects ? draft.preferFirstIfRested() : draft).change();
     }
 
-    /** The new replica stands just before the one that it replaces. So the order stays, whether the move ends or is cancelled. */
+    /**
+     * Begins the reassignment. The new replica is listed just before the one that it replaces, so the order of preference is the same
+     * whether the move completes or is cancelled.
+     */
     private static Optional<PartitionChange> copy(PartitionDraft draft, List<Integer> replicas, Move move) {
         List<Integer> all = new ArrayList<>(replicas);
         all.add(all.indexOf(move.from()), move.to());

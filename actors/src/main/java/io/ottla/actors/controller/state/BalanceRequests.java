@@ -85,7 +85,7 @@ final class BalanceRequests {
         return given;
     }
 
-    /** Cordons the directory too, so that it stays empty. */
+    /** Begins to drain a directory, and cordons it so that it stays empty. */
     private List<MetadataEvent> drain(MetadataImage image, BalanceRun run, DirectoryName given) {
         KnownDisks.Directory named = named(given);
         if (named.holdsJournal()) {
@@ -103,7 +103,7 @@ final class BalanceRequests {
         return events;
     }
 
-    /** The directory may have been taken out of {@code log.dirs} already. */
+    /** Lifts the cordon of a directory, even of one that is no longer in {@code log.dirs}. */
     private List<MetadataEvent> uncordon(MetadataImage image, DirectoryName given) {
         boolean listed = Cordon.dynamic(image, given.broker()).stream()
                 .flatMap(cordon -> cordon.entries().stream())
@@ -111,7 +111,8 @@ final class BalanceRequests {
         String path = listed ? given.path() : named(given).path();
         Set<String> cordoned = cordoned(image, given.broker());
         cordoned.removeIf(one -> Cordon.isSame(path, one));
-        // A dynamic value would hide later changes of the node's file.
+        // If the result equals the node's settings file, remove the dynamic value. It would hide later changes of the
+        // file.
         boolean asInFile = loads.disks().of(given.broker()).stream()
                 .allMatch(one -> one.cordonedAtStart() == cordoned.contains(one.path()));
         return List.of(

@@ -31,10 +31,12 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Registers a process of a broker (safety rule M8): it starts fenced, and so leads nothing. The same incarnation again
-     * changes nothing. One that did not shut down cleanly may have lost the tail of its logs: it is no longer in sync or
-     * eligible anywhere. Where it has lost a log, also after a clean shutdown, it does not lead because it was the last one to,
-     * and an unclean election takes it last (safety rule R9).
+     * Registers a process of a broker (safety rule M8). The process starts fenced, and so leads nothing. A repeated registration of the
+     * same incarnation changes nothing.
+     *
+     * <p>A broker that did not shut down cleanly may have lost the tail of its logs, so it leaves every ISR and ELR. A broker that has lost
+     * a log, even after a clean shutdown, is no longer that partition's last known leader. An unclean election takes it last
+     * (safety rule R9).
      */
     public List<MetadataEvent> register(MetadataImage image, RegisterBroker wanted) {
         BrokerImage before = image.node(wanted.id()).orElse(null);
@@ -81,7 +83,7 @@ public final class BrokerDecisions {
         return clean ? draft : draft.mayLackRecords(id);
     }
 
-    /** Unfences the registered process of a broker, which may lead what nobody leads; anything else changes nothing. */
+    /** Unfences the registered process of a broker, and holds elections for its leaderless partitions. Any other process is ignored. */
     public List<MetadataEvent> ready(MetadataImage image, BrokerReady wanted) {
         BrokerImage broker = image.node(wanted.id()).orElse(null);
         boolean current = broker != null && broker.incarnation().equals(wanted.incarnation()) && broker.fenced();
@@ -95,7 +97,7 @@ public final class BrokerDecisions {
                 : List.of();
     }
 
-    /** Fences a broker: it leaves every ISR and leads nothing. Nothing, if it is fenced or not registered. */
+    /** Fences a broker: it leaves every ISR and leads nothing. No event if the broker is already fenced or is not registered. */
     public List<MetadataEvent> fence(MetadataImage image, int id) {
         return image.liveNode(id).isPresent()
                 ? with(image, new MetadataEvent.BrokerFenced(id), partition -> counts(partition, id), draft -> draft)
@@ -103,8 +105,8 @@ public final class BrokerDecisions {
     }
 
     /**
-     * A broker is about to leave: others lead what they can, and it leaves the ISRs in which there are others. Asked again,
-     * it is tried again for what it still leads.
+     * Begins a controlled shutdown. Other replicas take over the broker's leaderships where they can, and the broker leaves each ISR that
+     * has other members. A repeated request tries again for the partitions that the broker still leads.
      */
     public List<MetadataEvent> shutDown(MetadataImage image, int id) {
         return image.liveNode(id)
@@ -148,8 +150,8 @@ public final class BrokerDecisions {
     }
 
     /**
-     * A replica of a broker is gone, though the broker lives: it is neither in sync nor eligible, and does not lead before the
-     * broker has reopened the log.
+     * A live broker reports that one of its logs has failed. The replica leaves the ISR and the ELR, and does not lead until the broker has
+     * reopened the log.
      */
     List<MetadataEvent> replicaFailed(MetadataImage image, ReplicaFailed failed) {
         int id = failed.brokerId();
@@ -164,7 +166,7 @@ public final class BrokerDecisions {
                 : List.of();
     }
 
-    /** Whether it matters to a partition what becomes of this broker. */
+    /** Whether this broker is the partition's leader, or is in its ISR or ELR. */
     public static boolean counts(PartitionImage partition, int id) {
         return partition.leader() == id
                 || partition.isr().contains(id)

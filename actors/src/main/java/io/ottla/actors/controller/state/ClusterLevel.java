@@ -13,19 +13,19 @@ import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Decides the level of {@link Feature#OTTLA_VERSION}: in which forms a cluster writes its metadata and its nodes talk to each
- * other. No broker may be registered that cannot read them.
+ * Decides the level of {@link Feature#OTTLA_VERSION}, which sets the formats of the metadata and of the messages between nodes. A broker
+ * that cannot read those formats may not register.
  *
- * <p>A new cluster begins with the highest level that all of its first nodes read ({@link FirstLevel}). After an upgrade it keeps
- * its level until the operator raises it. It never goes down.
+ * <p>A new cluster begins with the highest level that all of its first nodes read ({@link FirstLevel}). After an upgrade it keeps its level
+ * until the operator raises it. The level never goes down.
  */
 public final class ClusterLevel {
-    /** Why a cluster of a lower level stores no security state, and the way out. */
+    /** The message for a cluster whose level is too low to store security state. It names the remedy. */
     public static final String TOO_LOW_FOR_SECURITY =
             "Users, ACLs, quotas and delegation tokens need level " + Capability.SECURITY.level()
                     + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
-    /** Why a cluster of a lower level cannot use the groups of tokens, and the way out. */
+    /** The message for a cluster whose level is too low to use the groups of tokens. It names the remedy. */
     public static final String TOO_LOW_FOR_GROUPS =
             "Groups (ottla.token.groups.claim) need level " + Capability.TOKEN_GROUPS.level() + " of ottla.version,"
                     + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
@@ -37,14 +37,14 @@ public final class ClusterLevel {
     private ClusterLevel() {}
 
     /**
-     * What the first controller of a new cluster writes. Where several nodes begin it, their number is noted as a negative
-     * level, and {@link FirstLevel} decides when all of them are there.
+     * The events that the first controller of a new cluster writes. If several nodes begin the cluster, their number is stored as a
+     * negative level. {@link FirstLevel} then decides the real level once they have registered.
      */
     static List<MetadataEvent> begin(int nodes) {
         return nodes <= 1 ? settleAt(NEWEST) : List.of(new MetadataEvent.FeatureChanged(KEY, -nodes));
     }
 
-    /** The events that give a new cluster this level. The first release cannot read the event of the higher ones. */
+    /** The events that give a new cluster this level. Level 1 uses an event that the first release can read. */
     static List<MetadataEvent> settleAt(int level) {
         if (level == FIRST) {
             return List.of(new MetadataEvent.FeatureChanged(KEY, FIRST));
@@ -53,7 +53,7 @@ public final class ClusterLevel {
         return Capability.BALANCER.isAllowedAt(level) ? List.of(raised, BalanceRun.ofNewCluster()) : List.of(raised);
     }
 
-    /** How many nodes begin a cluster whose level is not decided. */
+    /** How many nodes begin the cluster, while its level is undecided; 0 or less afterwards. */
     static int firstNodes(MetadataImage image) {
         return -image.features().getOrDefault(KEY, 0);
     }
@@ -82,7 +82,7 @@ public final class ClusterLevel {
         }
     }
 
-    /** Why the level cannot be raised to this one; nothing if it can. */
+    /** Why the level cannot be raised to {@code level}; empty if it can. */
     static Optional<String> whyNot(MetadataImage image, int level, Map<UUID, Integer> reads) {
         return image.nodes().values().stream()
                 .sorted((one, other) -> Integer.compare(one.id(), other.id()))
@@ -103,7 +103,7 @@ public final class ClusterLevel {
                         + ": upgrade it first.");
     }
 
-    /** Why a process must not register that reads no more than this level; nothing if it may. */
+    /** Why a process that reads only up to level {@code reads} must not register; empty if it may. */
     static Optional<String> whyNotRegister(MetadataImage image, int reads) {
         int level = Feature.OTTLA_VERSION.level(image);
         return read(reads) >= level
@@ -113,7 +113,7 @@ public final class ClusterLevel {
                         + ": start this node with a newer version");
     }
 
-    /** The first release does not say what it reads. */
+    /** The highest level that a process reads, from the level that it has reported. The first release reports none, and reads level 1. */
     static int read(int told) {
         return Math.max(FIRST, told);
     }

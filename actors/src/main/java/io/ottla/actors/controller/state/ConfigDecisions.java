@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides about dynamic settings. Values were checked where they came in; here it counts whether their owner exists. */
+/**
+ * Decides changes of dynamic settings. The node that took the request has validated the values; this class checks them against the
+ * metadata, such as whether the topic exists.
+ */
 public final class ConfigDecisions {
     private final PartitionRules defaults;
     private final MetadataRoom room;
@@ -32,7 +35,7 @@ public final class ConfigDecisions {
         this.room = room;
     }
 
-    /** Changes the settings of one resource, or says why not. A value that is there already is no event. */
+    /** Changes the settings of one resource, or says why not. An unchanged value causes no event. */
     public Decision<ConfigResult> alter(MetadataImage image, ConfigChange change) {
         ConfigResource resource = change.resource();
         if (resource.type() == ConfigResource.Type.TOPIC
@@ -75,8 +78,8 @@ public final class ConfigDecisions {
     }
 
     /**
-     * With another min.insync.replicas the eligible replicas are forgotten (safety rule R2), and where unclean elections are
-     * allowed now, they are held.
+     * The partition changes that follow from new settings. A change of min.insync.replicas clears the ELRs (safety rule R2). If unclean
+     * elections are now allowed, they are held for the leaderless partitions.
      */
     private List<MetadataEvent> followUps(MetadataImage before, MetadataImage after) {
         List<TopicImage> minChanged = new ArrayList<>();

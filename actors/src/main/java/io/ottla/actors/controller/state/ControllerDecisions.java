@@ -27,7 +27,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The controller's rules: from the metadata and a command to the events that it causes. Nothing here changes anything. */
+/**
+ * Turns a command and the metadata into the events that the command causes. It never changes the image; the caller commits the events. It
+ * also keeps what the controller knows outside the journal, such as reported logs, stalls and disks.
+ */
 public final class ControllerDecisions {
     /** How many producer ids a broker takes at once. */
     static final int PRODUCER_ID_BLOCK = 1_000;
@@ -56,18 +59,18 @@ public final class ControllerDecisions {
     private final Map<Class<?>, BiFunction<MetadataImage, Controller.Command, EventsAndReply>> byCommand =
             new HashMap<>();
 
-    /** What the living processes read, as of the last look at them. */
+    /** The highest level that each live process reads, by incarnation, as of the last {@link Controller.Tend}. */
     private Map<UUID, Integer> reads = Map.of();
 
     private KnownVotes votes = KnownVotes.NONE;
 
-    /** Rules with these defaults and this source of chance; a new cluster is begun by one node. */
+    /** Decides with these defaults and this random generator. A new cluster is begun by one node. */
     public ControllerDecisions(ControllerDefaults defaults, RandomGenerator random) {
         this(defaults, random, 1);
     }
 
     /**
-     * Rules with these defaults and this source of chance.
+     * Decides with these defaults and this random generator.
      *
      * @param firstNodes how many nodes begin the cluster, if it is new
      */
@@ -311,7 +314,7 @@ public final class ControllerDecisions {
         void give(List<R> results, long sequenceNr);
     }
 
-    /** Decides the parts of a command one after the other, each against what the ones before it have made. */
+    /** Decides the parts of a command in order, each against the image that the earlier parts produce. */
     private static <Q, R> EventsAndReply each(
             MetadataImage image,
             List<Q> parts,

@@ -8,10 +8,10 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
  *
  * @param partitions num.partitions
  * @param replicationFactor default.replication.factor
- * @param maxPartitionsPerRequest the most partitions that one topic of a request may get, so that a slip of the finger does
- *     not take the cluster down
- * @param rules of partitions whose topics set nothing
- * @param upkeep what the controller does by itself
+ * @param maxPartitionsPerRequest the most partitions that one topic of a request may get, so that a typing error does not take the cluster
+ *     down
+ * @param rules the rules for partitions whose topics set nothing
+ * @param upkeep the settings of the controller's periodic work
  * @param room how many replicas and settings the nodes hold
  */
 public record ControllerDefaults(

@@ -7,27 +7,28 @@ import io.ottla.actors.metadata.TopicImage;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** How many replicas a partition is to have, and how many it has of these. */
+/** Derives replication factors. A partition may have one of its own ({@link PartitionImage#copies}), which overrides its topic's. */
 final class Copies {
     private Copies() {}
 
     /**
-     * As many of the wanted replicas as are assigned, those on their way included. In a small cluster that is fewer. One more that was made in the
-     * place of a replica that is gone does not count.
+     * How many of the wanted replicas are assigned, including those being added. A small cluster has fewer than wanted. The extra replica
+     * that healing has added in place of a lost one does not count.
      */
     static int present(TopicImage topic, PartitionImage partition) {
         return Math.min(topic.wantedReplicas(partition), Moves.target(partition).size());
     }
 
-    /** Whether its own number equals its topic's, and it still lists a replica that healing has replaced. */
+    /** Whether the partition's own replication factor equals its topic's, and it still lists a replica that healing has replaced. */
     static boolean isHealedAtTopicFactor(TopicImage topic, PartitionImage partition) {
         return partition.copies() == topic.replicationFactor()
                 && Moves.target(partition).size() > partition.copies();
     }
 
     /**
-     * The partition's own number after its move is cancelled. The former number is not stored. It lies between the original
-     * replicas that are live and all of them, because healing may have replaced the others. In doubt all of them count.
+     * The partition's own replication factor after its reassignment is cancelled. The factor from before the reassignment is not stored. It
+     * lies between the number of unfenced original replicas and the number of all original replicas, because healing may have replaced the
+     * fenced ones. In doubt, all original replicas count.
      */
     static int afterCancel(TopicImage topic, PartitionImage partition, BrokerStates brokers) {
         List<Integer> original = Moves.original(partition);

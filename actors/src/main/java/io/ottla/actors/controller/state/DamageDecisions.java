@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides about replicas with a hole (safety rule R11). While no intact replica is in sync, nothing changes, because each damaged one
- * may have the last copy of some records. Otherwise an intact one leads, and the damaged ones that cannot fill their holes are copied again, one at a time.
+ * Decides about replicas whose log has a hole (safety rule R11). While no intact replica is in the ISR, nothing changes, because each
+ * damaged replica may have the last copy of some records. Otherwise an intact replica leads. The damaged replicas that cannot fill their
+ * holes are then copied again, one at a time.
  */
 final class DamageDecisions {
     private final PartitionRules defaults;
@@ -72,7 +73,10 @@ final class DamageDecisions {
                 .change();
     }
 
-    /** Level 1 cannot store the order. A repair that takes the ISR below its minimum waits for the replicas that are catching up. */
+    /**
+     * Whether the damaged replica may be copied again now. Level 1 cannot store that decision. A repair that would take the ISR below
+     * min.insync.replicas waits for the replicas that are catching up.
+     */
     private static boolean mayRepair(
             BrokerStates brokers, PartitionImage partition, PartitionRules rules, int damaged) {
         if (!brokers.read(Capability.REPLICA_DETAILS) || partition.isToBeCopied(damaged)) {

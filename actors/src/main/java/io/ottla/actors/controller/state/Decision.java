@@ -6,9 +6,9 @@ import java.util.List;
 /**
  * The controller's decision on a command: the events to commit, and the response to send after the commit.
  *
- * @param events what changes, nothing for a refusal or a question
- * @param answer what to say after the events are committed
- * @param <R> the answer
+ * @param events the changes; none for a refusal or a query
+ * @param answer the response to send after the events are committed
+ * @param <R> the type of the response
  */
 public record Decision<R>(List<MetadataEvent> events, R answer) {
     public Decision {

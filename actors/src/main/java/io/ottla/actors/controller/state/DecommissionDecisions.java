@@ -13,11 +13,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Refuses to begin a decommission that would cost the journal's majority or a last copy, however its setting is changed. */
+/**
+ * Refuses a decommission that would cost the journal's majority or a partition's last copy. It guards the setting itself, so the check
+ * holds for every tool that changes it.
+ */
 final class DecommissionDecisions {
     private DecommissionDecisions() {}
 
-    /** The decision about a change of settings, or the refusal in its place. */
+    /** Returns {@code decision}, or a refusal if the change decommissions a broker that must stay. */
     static Decision<ConfigResult> guarded(
             MetadataImage image, KnownVotes votes, ConfigChange change, Decision<ConfigResult> decision) {
         if (!change.values().containsKey(DrainedBrokers.SETTING)) {

@@ -32,7 +32,7 @@ public final class ElectionDecisions {
         this.defaults = defaults;
     }
 
-    /** These processes are opening their logs now. */
+    /** Records the processes that are opening their logs now. */
     void starting(Set<UUID> processes) {
         starting = processes;
     }
@@ -101,7 +101,7 @@ public final class ElectionDecisions {
         return new PartitionResult(name, error, error == Errors.NONE ? "" : error.message());
     }
 
-    /** A node with a stalled directory serves before the logs there are open. */
+    /** Whether the node may still be opening this log. A node with a stalled directory is unfenced before the logs in it are open. */
     private boolean isOpening(BrokerImage node, BooleanSupplier hasReported) {
         return node.fenced()
                 ? node.isStarting(starting)

@@ -8,7 +8,7 @@ import java.util.function.LongConsumer;
  * The result of one command: its events, and the answer to give once they are committed.
  *
  * @param events what changes
- * @param reply answers, told the number of the last committed event
+ * @param reply sends the answer; it is given the sequence number of the last committed event
  */
 public record EventsAndReply(List<MetadataEvent> events, LongConsumer reply) {
     /** Answers; to be called when the events are committed. */

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides about the levels of features (KIP-584): all of a request, or none. */
+/** Decides updates of feature levels (KIP-584). A request succeeds or fails as a whole. */
 final class FeatureDecisions {
     private FeatureDecisions() {}
 
     /**
-     * Sets levels, or says which of them cannot be. A level that is there already is no event.
+     * Sets the levels, or says which update is refused. An unchanged level causes no event.
      *
      * @param reads the highest level of {@link Feature#OTTLA_VERSION} that each living process reads, by its incarnation
      */

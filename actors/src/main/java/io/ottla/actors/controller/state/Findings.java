@@ -20,15 +20,15 @@ final class Findings {
     private final boolean lacksDirectory;
 
     /**
-     * What a process has found.
+     * Compares the logs and directories of a registering process with those of the broker's previous process.
      *
-     * @param before the process that was registered before it, if one was
+     * @param before the previous registration of the broker; null if there is none
      */
     Findings(RegisterBroker process, @Nullable BrokerImage before) {
         lacksDirectory = before == null || !process.logDirs().containsAll(before.logDirs());
         found = process.logs().map(Findings::places);
-        // The node's list of its logs lies in its quorum folder. Another folder's list may lack what the last process
-        // created.
+        // The node keeps the list of its logs in its quorum folder. The list in another quorum folder may lack logs
+        // that the previous process created, so it is not trusted.
         boolean sameFolder = before != null && before.quorumDirectoryId().equals(process.quorumDirectoryId());
         Optional<Controller.LogChanges> changes = process.logChanges().filter(known -> sameFolder);
         lost = changes.map(known -> places(known.lost()));
@@ -40,24 +40,26 @@ final class Findings {
         changes.ifPresent(known -> regained.addAll(places(known.returned())));
     }
 
-    /** Whether it lacks a log directory of the process before it, or nobody knows which that one had. */
+    /** Whether the process lacks a log directory of the previous process, or no previous process is known. */
     boolean lacksDirectory() {
         return lacksDirectory;
     }
 
-    /** Whether its log of this partition is gone. Where the process cannot tell, a log that it has not found counts as gone. */
+    /**
+     * Whether the broker has lost its log of this partition. Without a trusted list of lost logs, any log that it has not found is lost.
+     */
     boolean hasLost(TopicPlace place) {
         return lost.map(places -> places.contains(place))
                 .or(() -> found.map(places -> !places.contains(place)))
                 .orElse(lacksDirectory);
     }
 
-    /** Whether it says that its log of this partition is not gone. */
+    /** Whether the process has reported its logs, and this partition's is not lost. */
     boolean hasKept(TopicPlace place) {
         return (lost.isPresent() || found.isPresent()) && !hasLost(place);
     }
 
-    /** Whether it has a log that the process before it lacked: its folder was missing then, so the log is older than that. */
+    /** Whether the process has a log that the previous process lacked. That log dates from before the previous process ran. */
     boolean hasAgain(TopicPlace place) {
         return regained.contains(place);
     }

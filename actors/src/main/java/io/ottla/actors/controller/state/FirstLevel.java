@@ -13,17 +13,17 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Decides the level of a cluster that several nodes begin: the highest that all of them read. No broker is unfenced before that,
- * so no client meets a cluster whose level is still to come.
+ * Decides the level of a cluster that several nodes begin: the highest level that all of them read. No broker is unfenced before that, so
+ * no client sees a cluster with an undecided level.
  */
 final class FirstLevel {
-    /** How long the others wait for a first node that does not come. If that one is older, it is refused later. */
+    /** How long the decision waits for a missing first node. If that node reads only a lower level, it is refused when it registers. */
     static final long PATIENCE_MS = 10_000;
 
     private final Map<Integer, Integer> readsById = new HashMap<>();
     private OptionalLong sinceMs = OptionalLong.empty();
 
-    /** A process asks to register; returns the event of the level if that decides it. */
+    /** Notes the level of a registering process. Returns the events that set the cluster's level, if it can be decided now. */
     List<MetadataEvent> asked(MetadataImage image, Controller.RegisterBroker broker) {
         if (!ClusterLevel.undecided(image)) {
             return List.of();
@@ -32,7 +32,7 @@ final class FirstLevel {
         return settle(image, false);
     }
 
-    /** Time passes; returns the event of the level if that is decided now. */
+    /** The periodic check. Returns the events that set the cluster's level, if all nodes have reported or the wait is over. */
     List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
         if (!ClusterLevel.undecided(image)) {
             return List.of();

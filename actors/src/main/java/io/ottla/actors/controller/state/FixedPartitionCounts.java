@@ -5,8 +5,8 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The topics that keep the number of partitions they were made with. Coordinators find a group or a transactional id by its hash modulo
- * that number: with another one, most groups would be looked for where none of their committed offsets are.
+ * The topics whose number of partitions never changes. Coordinators find a group or a transactional id by its hash modulo that number. With
+ * another number, most groups would map to a partition that lacks their committed offsets.
  */
 final class FixedPartitionCounts {
     private static final Set<String> TOPICS = Set.of(

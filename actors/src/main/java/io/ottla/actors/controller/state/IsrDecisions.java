@@ -22,10 +22,11 @@ import java.util.Set;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Decides about the ISRs that leaders propose: compare-and-set on the partition epoch (KIP-497), and only of replicas whose
- * broker is unfenced (KIP-841) and still the process that the leader talked to (KIP-903).
+ * Decides the ISR changes that leaders propose. A change is a compare-and-set on the partition epoch (KIP-497). Each proposed replica's
+ * broker must be unfenced (KIP-841), and still be the process that the leader talked to (KIP-903).
  *
- * <p>A leader whose disk is full proposes an ISR without itself, and one of that ISR is elected. Older controllers refuse that as invalid.
+ * <p>A leader whose disk is full proposes an ISR without itself, and a member of that ISR is elected. Older controllers refuse that as
+ * invalid.
  */
 final class IsrDecisions {
     private final PartitionRules defaults;
@@ -81,13 +82,14 @@ final class IsrDecisions {
                 .inSync(isr)
                 .change();
         change.ifPresent(changes::add);
-        // A hand-over or the end of a reassignment takes the leadership away from the one who proposed.
+        // A hand-over or the end of a reassignment may take the leadership from the proposing broker.
         return change.map(PartitionChange::newLeaderEpoch).orElse(false) ? Errors.NEW_LEADER_ELECTED : Errors.NONE;
     }
 
     /**
-     * A stalled replica may still fetch. It rejoins only if the others lack min.insync.replicas, because it would otherwise be taken out
-     * again at once (safety rule M11). In an idle partition its leader proposes it again and again, which must not keep the others out.
+     * The proposed ISR without the stalled replicas that would join it (safety rule M11). A stalled replica may still fetch, but would be
+     * removed again at once. So it joins only if the other replicas are fewer than min.insync.replicas. The rest of the proposal stands:
+     * the leader of an idle partition proposes the stalled replica again and again, and that must not keep other replicas out.
      */
     private static List<Integer> withoutStalled(PartitionImage partition, IsrProposal proposal, PartitionRules rules) {
         TopicPlace place = new TopicPlace(proposal.topicId(), proposal.partition());
@@ -106,7 +108,7 @@ final class IsrDecisions {
     private static Errors refusal(PartitionImage partition, BrokerStates brokers, int leader, IsrProposal proposal) {
         if (proposal.leaderEpoch() > partition.leaderEpoch()
                 || proposal.partitionEpoch() > partition.partitionEpoch()) {
-            // Who proposes has seen a newer state than this controller.
+            // The leader has seen newer metadata than this controller has.
             return Errors.NOT_CONTROLLER;
         } else if (proposal.leaderEpoch() < partition.leaderEpoch()) {
             return Errors.FENCED_LEADER_EPOCH;

@@ -23,12 +23,12 @@ final class LogDecisions {
         this.settings = settings;
     }
 
-    /** Elects where these reports were the last ones awaited. */
+    /** Records a broker's reports, and holds the elections that wait for no further report. */
     List<MetadataEvent> reported(MetadataImage image, LogsReported reported) {
         return new PartitionSweep(image, rules).at(rules.logs().add(image, reported), draft -> draft);
     }
 
-    /** Time has passed. When an older process has appeared, the elections that wait are held at once. */
+    /** Ends the waits that have expired. If a process of an older version has appeared, all waiting elections are held at once. */
     List<MetadataEvent> tend(MetadataImage image, Controller.Tend tend) {
         rules.logs().tend(image, tend, settings.electionWaitMs(image), id -> electsUncleanly(image, id));
         boolean before = awaited;

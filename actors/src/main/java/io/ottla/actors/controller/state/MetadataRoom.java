@@ -8,15 +8,16 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Bounds the metadata that users create (safety rule X2). A node that cannot hold it does not start, and then nobody can delete it.
+ * Bounds the metadata that users create (safety rule X2). A node whose heap cannot hold the metadata does not start, and then the excess
+ * cannot be deleted.
  *
- * @param heapBytes of the controller's node, which stands for every broker's
+ * @param heapBytes the heap size of the controller's node; every broker is assumed to have the same
  */
 public record MetadataRoom(long heapBytes) {
-    /** Takes everything. */
+    /** No bound. */
     public static final MetadataRoom UNLIMITED = new MetadataRoom(Long.MAX_VALUE);
 
-    /** A replica with records takes about 8 KiB. All of them get a third of the heap. */
+    /** The heap that is counted for each replica. One with records takes about 8 KiB, and all replicas together get a third of the heap. */
     private static final int REPLICA_BYTES = 24 << 10;
 
     private static final int SETTINGS_DIVISOR = 64;
@@ -39,8 +40,8 @@ public record MetadataRoom(long heapBytes) {
     }
 
     /**
-     * Refuses settings that take more than before, if those of all groups or of all topics would then be too large. A group need not exist to
-     * have settings.
+     * Refuses settings that grow, if the settings of all groups or of all topics would then exceed their share of the heap. Groups need
+     * this bound because a group need not exist to have settings.
      */
     void requireSettings(MetadataImage image, ConfigResource resource, Map<String, String> wanted) {
         long bytes = bytes(resource, wanted) - bytes(resource, image.config(resource));
@@ -60,7 +61,7 @@ public record MetadataRoom(long heapBytes) {
         }
     }
 
-    /** Topics are bounded by their replicas, so only their long values count. */
+    /** The heap that these settings count for. The number of topics is bounded by their replicas, so only a topic's long values count. */
     private static long bytes(ConfigResource resource, Map<String, String> settings) {
         long ofLongValues = settings.values().stream()
                 .mapToLong(value -> Math.max(0, value.length() - SETTING_BYTES))

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides one operator command for one mirror. A leader's role changes only together with its epoch. */
+/** Decides one operator command for one mirror. A leader starts or stops mirroring only with a new leader epoch. */
 final class MirrorDecisions {
     private static final int DEFAULT_REPLICAS = 3;
     private static final int MAX_OWNERS_CHARS = 500;
@@ -81,7 +81,7 @@ final class MirrorDecisions {
         return events;
     }
 
-    /** The partition begins with the source's oldest records, which expire next. */
+    /** Marks the partition as making its first copy. That copy begins with the source's oldest records, which expire next. */
     private MirroredPartition copying(MirroredPartition state) {
         return state.withFirstCopy(image.allows(Capability.FIRST_COPY));
     }
@@ -119,7 +119,8 @@ final class MirrorDecisions {
         for (PartitionImage partition : topic.partitions()) {
             MirroredPartition state = draft.stateOf(partition);
             if (topic.mirrorState() == State.PAUSED || state.trouble().isPresent()) {
-                // These stay until they are accepted, because another fetch might not find them again.
+                // A trouble with a remedy stays until an operator accepts the remedy, because another fetch might not
+                // detect it again.
                 Optional<Trouble> kept =
                         state.trouble().filter(trouble -> trouble.remedy().isPresent());
                 draft.change(partition, 1, state.withTrouble(kept));
@@ -149,7 +150,8 @@ final class MirrorDecisions {
         if (repeated) {
             return List.of();
         }
-        // The condition fences a keeper that has stalled while its promote was cancelled.
+        // A promote names a link setting and the value that it must still have. That fences a late request for a
+        // promote that was cancelled meanwhile.
         Map<String, String> link =
                 image.config(Links.resource(linked().mirror().orElseThrow().link()));
         if (!arguments.find("if.setting").map(link::get).equals(arguments.find("if.value"))) {
@@ -158,7 +160,7 @@ final class MirrorDecisions {
         return new MirrorDraft(topic).failOver();
     }
 
-    /** The leaders keep their epoch, so that the writes under way are still acknowledged. */
+    /** Makes the topic read-only for one more owner. The leader epochs stay, so that writes in flight are still acknowledged. */
     private List<MetadataEvent> freeze(TopicImage topic) {
         Set<String> owners = owners(topic);
         if (!owners.add(arguments.find("owner").orElse("operator"))) {
@@ -170,7 +172,7 @@ final class MirrorDecisions {
         return frozenBy(topic, owners);
     }
 
-    /** Without an owner, it ends the freeze for all. */
+    /** Ends the freeze of the named owner, or of all owners if the command names none. */
     private List<MetadataEvent> unfreeze(TopicImage topic) {
         Set<String> owners = owners(topic);
         boolean changed =
@@ -202,7 +204,10 @@ final class MirrorDecisions {
         return draft.events(State.MIRRORING);
     }
 
-    /** A cut into tiered storage drops whole entries, which the source may no longer have. So an operator must accept it. */
+    /**
+     * The partition's state after a reversal. A truncation into tiered storage drops whole entries, whose records the source may no longer
+     * have. So it waits as a trouble until an operator accepts it.
+     */
     private MirroredPartition reversed(TopicImage topic, PartitionImage partition, Cut cut) {
         TierPointer tier = image.tiers().topic(topic.id()).pointer(partition.partition());
         if (!tier.hasRecords() || cut.offset() >= tier.end()) {

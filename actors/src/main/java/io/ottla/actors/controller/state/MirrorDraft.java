@@ -15,7 +15,7 @@ import org.apache.kafka.common.Uuid;
 
 /** Builds the event that changes one mirror. */
 final class MirrorDraft {
-    /** A failover's epoch is a multiple of this, so that a source that lives on does not reach it (safety rule L9). */
+    /** A failover raises the leader epoch to a multiple of this, so that a source that keeps running does not reach it (safety rule L9). */
     private static final int FAILOVER_EPOCH_STEP = 65_536;
 
     private final TopicImage topic;
@@ -60,7 +60,7 @@ final class MirrorDraft {
         return events(State.CLOSING);
     }
 
-    /** A leader epoch that another cluster, now at this one, will not reach. */
+    /** A leader epoch that another cluster, which is at {@code epoch} now, will not reach. */
     static int epochFarAbove(int epoch) {
         return Math.addExact(epoch, FAILOVER_EPOCH_STEP - (epoch % FAILOVER_EPOCH_STEP));
     }

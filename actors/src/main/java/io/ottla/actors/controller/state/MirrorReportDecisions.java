@@ -18,7 +18,7 @@ import org.apache.kafka.common.Uuid;
 final class MirrorReportDecisions {
     private MirrorReportDecisions() {}
 
-    /** Ignores reports about an older partition epoch. Their leaders report again. */
+    /** The events for these reports. A report from an older partition epoch is ignored, and its leader reports again. */
     static List<MetadataEvent> decide(MetadataImage image, List<MirrorReport> reports) {
         Map<Uuid, List<MirrorReport>> byTopic = new LinkedHashMap<>();
         for (MirrorReport report : reports) {
@@ -51,7 +51,10 @@ final class MirrorReportDecisions {
         return draft.events(state);
     }
 
-    /** Only the current leader's report counts, because a new leader may lack the abort markers (safety rule L9). */
+    /**
+     * Whether every partition has reported its end offset in its current leader epoch. An earlier leader's report does not count, because
+     * the new leader may lack the abort markers (safety rule L9).
+     */
     private static boolean allEnded(TopicImage topic, MirrorDraft draft) {
         return topic.partitions().stream()
                 .allMatch(partition -> (topic.mirrorState() == State.FREEZING

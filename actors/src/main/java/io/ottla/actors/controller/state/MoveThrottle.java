@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Removes the throttle of operators' moves when the last of them has ended, so that no client has to stay for that. A client sets the
- * throttle before it starts its moves, so a value that was just set waits for them. So does one that a new controller finds.
+ * Removes the throttle of operators' reassignments when the last of them has ended, so that no client has to wait to do that. A client sets
+ * the throttle before it starts its reassignments. So a value that was just set, or that a new controller finds, stays for
+ * {@link #WAIT_FOR_MOVES_MS} even if none is running.
  */
 final class MoveThrottle {
     private static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -19,10 +20,12 @@ final class MoveThrottle {
 
     private boolean awaitsMoves = true;
 
-    /** The first round that saw the present value. */
+    /** When {@link #lift} first saw the current throttle. */
     private OptionalLong seenMs = OptionalLong.empty();
 
-    /** Setting the same value again causes no event, so the request counts. */
+    /**
+     * Restarts the wait when a request sets the throttle. It looks at the request, because setting the same value again causes no event.
+     */
     void asked(Controller.ConfigChange change) {
         if (change.resource().equals(ALL_BROKERS) && change.values().containsKey(Mover.OPERATOR_THROTTLE)) {
             awaitMoves();

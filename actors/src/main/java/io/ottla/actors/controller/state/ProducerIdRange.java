@@ -19,7 +19,9 @@ public final class ProducerIdRange {
 
     private ProducerIdRange() {}
 
-    /** The event that moves the counter to a random range; none if it is in one. Every release can read it. */
+    /**
+     * The event that moves the next producer id into a random range; none if that has happened already. Every release can read the event.
+     */
     public static List<MetadataEvent> drawnIfMissing(MetadataImage image, RandomGenerator random) {
         if (image.nextProducerId() >= FIRST_START) {
             return List.of();

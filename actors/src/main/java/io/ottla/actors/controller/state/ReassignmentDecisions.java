@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides about reassignments that an operator asks for (KIP-455): each partition for itself. */
+/** Decides the reassignments that an operator asks for (KIP-455). Each partition succeeds or fails on its own. */
 final class ReassignmentDecisions {
     private final PartitionRules defaults;
     private final BrokerLoads loads;
@@ -85,8 +85,8 @@ final class ReassignmentDecisions {
     }
 
     /**
-     * These events, and the one that gives the topic another number of copies, if that follows. New partitions have as many as the
-     * topic.
+     * Adds the event that changes the topic's replication factor, if the new size of this partition implies one. Partitions that are added
+     * later get the topic's factor.
      */
     private static List<MetadataEvent> withFactor(
             MetadataImage image, TopicImage topic, PartitionImage changed, int size, List<MetadataEvent> events) {
@@ -100,14 +100,14 @@ final class ReassignmentDecisions {
         return result;
     }
 
-    /** Each partition has the number that it was given; the topic follows when all agree. */
+    /** The topic's factor if partitions store their own: it changes to {@code size} only when all partitions have that factor. */
     private static int commonSize(TopicImage topic, PartitionImage changed, int size) {
         return others(topic, changed).allMatch(other -> topic.wantedReplicas(other) == size)
                 ? size
                 : topic.replicationFactor();
     }
 
-    /** Where partitions cannot say how many they are to have, the largest speaks for all; the smaller ones are healed. */
+    /** The topic's factor if partitions cannot store their own: that of the largest partition. Healing then grows the smaller ones. */
     private static int largestSize(TopicImage topic, PartitionImage changed, int size) {
         return others(topic, changed)
                 .mapToInt(other -> Copies.present(topic, other))

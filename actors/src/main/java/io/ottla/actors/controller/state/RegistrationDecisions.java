@@ -34,16 +34,22 @@ final class RegistrationDecisions {
     }
 
     /**
-     * Registers a process (safety rule M8). A second one is refused while the first is not fenced: another machine may have
-     * been given the same number. It is accepted when it proves that the first has ended: it holds the first one's address
-     * for other nodes, or its folder (which one process can lock) and its address for clients, or what that left behind at
-     * its clean shutdown. A copy of the folder elsewhere, alone, proves nothing.
+     * Registers a process (safety rule M8). A second process is refused while the first is unfenced, because another machine may have been
+     * given the same node id. It is accepted if it proves that the first has ended, by holding one of these:
+     *
+     * <ul>
+     *   <li>the first one's address for other nodes;
+     *   <li>the first one's quorum folder, which only one process can lock, and its address for clients;
+     *   <li>the marker of the first one's clean shutdown.
+     * </ul>
+     *
+     * <p>A copy of the folder at another address proves nothing by itself.
      */
     EventsAndReply register(MetadataImage image, RegisterBroker wanted) {
         Optional<String> unfit =
                 ClusterLevel.whyNotRegister(image, wanted.level()).or(() -> whyNotWithoutBroker(image, wanted));
         if (unfit.isPresent()) {
-            // The one refusal that the first release passes on to its operator.
+            // This is the only error that the first release shows to its operator.
             return new EventsAndReply(
                     List.of(), sequenceNr -> wanted.refuse(Errors.DUPLICATE_BROKER_REGISTRATION, unfit.get()));
         }
@@ -87,7 +93,10 @@ final class RegistrationDecisions {
                 sequenceNr -> wanted.replyTo().tell(new BrokerRegistration(Errors.NONE, "", epoch, true, sequenceNr)));
     }
 
-    /** An id with replicas must stay free for a broker, also after it was unregistered (M14). */
+    /**
+     * Why a node without a broker must not register; empty if it may. An id that has replicas stays reserved for a broker, even after that
+     * broker was unregistered (M14).
+     */
     private static Optional<String> whyNotWithoutBroker(MetadataImage image, RegisterBroker wanted) {
         if (wanted.brokerless().isEmpty()) {
             return Optional.empty();
@@ -104,7 +113,10 @@ final class RegistrationDecisions {
                 : Optional.empty();
     }
 
-    /** A node that has served before has a list of its logs. If it shares no folder with the registered one, that replaced it (M9). */
+    /**
+     * Whether the registered node has replaced the one that now asks (M9). The asking node has served before, because it has a list of its
+     * logs, and it shares no folder with the registered node.
+     */
     private static boolean wasReplaced(BrokerImage before, RegisterBroker wanted) {
         return wanted.logChanges().isPresent()
                 && !before.quorumDirectoryId().equals(wanted.quorumDirectoryId())
@@ -112,8 +124,9 @@ final class RegistrationDecisions {
     }
 
     /**
-     * A later process has registered with the same folder ids, at other addresses. At the same address that one may have ended before it
-     * wrote its epoch down.
+     * Whether the process runs on an old copy of the broker's folders: a later process has registered with the same folder ids at other
+     * addresses. At the same address an older broker epoch proves nothing, because the later process may have ended before it stored its
+     * epoch.
      */
     private static boolean isOldCopy(BrokerImage before, RegisterBroker wanted) {
         return lastEpoch(wanted) > 0
@@ -124,8 +137,9 @@ final class RegistrationDecisions {
     }
 
     /**
-     * Folders that have served, of a broker that is unknown and has no replicas. An old machine that is switched on by mistake must get
-     * no vote and no replica, because it will be switched off again. So it is still decommissioned.
+     * Whether an unregistered broker was removed from the cluster: its folders have served before, and it has no replicas. Such a broker
+     * registers as decommissioned. An old machine that is switched on by mistake must get no vote and no replica, because it will be
+     * switched off again.
      */
     private static boolean wasRemoved(MetadataImage image, RegisterBroker wanted) {
         return wanted.brokerless().isEmpty()
@@ -157,7 +171,7 @@ final class RegistrationDecisions {
                 && before.port() == wanted.port();
     }
 
-    /** Lets a registered process serve that does not leave, once the cluster has its level. */
+    /** Unfences a registered process, unless it is in controlled shutdown or the cluster's level is undecided. */
     List<MetadataEvent> ready(MetadataImage image, BrokerReady ready) {
         return registered(image, ready.id(), ready.incarnation())
                 .filter(broker -> !broker.inControlledShutdown() && !ClusterLevel.undecided(image))
@@ -186,7 +200,9 @@ final class RegistrationDecisions {
                 events, sequenceNr -> wanted.replyTo().tell(new ShutDownProgress(Errors.NONE, left, sequenceNr)));
     }
 
-    /** How many partitions it leads for which another living broker has a replica, which may still catch up. */
+    /**
+     * How many partitions this broker leads that have a replica on another active broker. That replica may still catch up and take over.
+     */
     private static int movable(MetadataImage image, int broker) {
         return (int) image.topics().all().stream()
                 .flatMap(topic -> topic.partitions().stream())

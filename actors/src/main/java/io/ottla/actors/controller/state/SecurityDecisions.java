@@ -62,7 +62,10 @@ final class SecurityDecisions {
                 .toList();
     }
 
-    /** A restart with the same flag neither resets the password nor brings a deleted user back. */
+    /**
+     * The events that create the user of {@code --first-user}. A restart with the same flag neither resets the password nor brings a
+     * deleted user back.
+     */
     private static List<SecurityEvent> firstUser(SecurityImage security, FirstUser user) {
         if (security.firstUser().isEmpty() && security.users().isEmpty()) {
             List<SecurityEvent> events = new ArrayList<>();

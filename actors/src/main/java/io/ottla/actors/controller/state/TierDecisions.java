@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Decides what brokers ask for in tiered storage. */
+/** Decides the changes of tiered storage metadata that brokers ask for. */
 final class TierDecisions {
     private final TopicDecisions topics;
     private final PartitionRules defaults;
@@ -89,7 +89,10 @@ final class TierDecisions {
                 : changed(new TierEvent.OutageReported(broker, lasts));
     }
 
-    /** The new leader epoch makes the manifest one of an earlier term, which the leader does not take for another cluster's. */
+    /**
+     * Commits a rebuilt manifest, and raises the leader epoch. The manifest then belongs to an earlier epoch, so the leader does not
+     * mistake it for another cluster's.
+     */
     private static List<MetadataEvent> repair(MetadataImage image, TierChange.Repair repair) {
         PartitionImage partition = tiered(image, repair.topicId(), repair.partition());
         TierPointer stored = image.tiers().topic(repair.topicId()).pointer(repair.partition());
@@ -106,7 +109,7 @@ final class TierDecisions {
                         repair.topicId(), List.of(repair.partition()), partition.leaderEpoch() + 1));
     }
 
-    /** Safety rules T1 and T6. */
+    /** Commits a leader's new manifest by compare-and-set on its version. The store's end falls only by a cut (safety rules T1 and T6). */
     private static List<MetadataEvent> publish(MetadataImage image, int broker, TierChange.Publish publish) {
         TierPointer stored = image.tiers().topic(publish.topicId()).pointer(publish.partition());
         TierPointer round = publish.round();
@@ -143,7 +146,7 @@ final class TierDecisions {
                         Errors.UNKNOWN_TOPIC_OR_PARTITION, "The partition is deleted, or not tiered."));
     }
 
-    /** Safety rule T12. A store is replaced only while nothing needs it. */
+    /** Makes the broker's store the cluster's (safety rule T12). A store is replaced only while nothing needs it. */
     private static List<MetadataEvent> bind(MetadataImage image, int broker, TierChange.BindStore bind) {
         if (!image.tiers().storeId().equals(bind.replaces()) || !TierSwitch.mayBind(image, broker)) {
             return List.of();
@@ -170,12 +173,12 @@ final class TierDecisions {
                 topic.id(),
                 topic.partitions().stream().map(PartitionImage::partition).toList(),
                 MirrorDraft.epochFarAbove(restore.highestEpoch())));
-        // The lost cluster may have had this one's id, and so its producer ids.
+        // The lost cluster may have had the same cluster id, and so the same producer ids.
         events.add(AfterRecovery.skipProducerIds(image));
         return events;
     }
 
-    /** The new leader epoch makes the leader compare its log with the store. */
+    /** Adopts a newer manifest from the store. The new leader epoch makes the leader compare its log with the store. */
     private static List<MetadataEvent> adopt(MetadataImage image, TierChange.Adopt adopt) {
         PartitionImage partition = tiered(image, adopt.topicId(), adopt.partition());
         TierPointer stored = image.tiers().topic(adopt.topicId()).pointer(adopt.partition());

@@ -27,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /** Decides what a topic's settings and a mirror's cuts mean for tiered storage. */
 public final class TierSwitch {
-    /** Why a cluster of a lower level tiers nothing, and the way out. */
+    /** The message for a cluster whose level is too low for tiered storage. It names the remedy. */
     public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + Capability.TIERED_STORAGE.level()
             + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
@@ -46,7 +46,7 @@ public final class TierSwitch {
      * The events that follow from a change of a topic's settings.
      *
      * @param image the metadata with the new settings
-     * @throws CommandRejectedException if tiering cannot be switched so
+     * @throws CommandRejectedException if tiering cannot be switched on or off with these settings
      */
     static List<MetadataEvent> ofSettings(MetadataImage image, String name) {
         TopicImage topic = image.topics().topic(name).orElseThrow();
@@ -72,11 +72,11 @@ public final class TierSwitch {
     }
 
     /**
-     * What switching off does to the followers. Each may have only the tail of the leader's local log, so none is in sync or eligible
-     * until it has compared its start with the leader's, in a new leader epoch.
+     * The events for a topic's followers when tiering is switched off. A follower may have only the tail of the leader's local log. So each
+     * leaves the ISR and the ELR until it has compared its log start with the leader's, in a new leader epoch.
      *
      * @param before the metadata before the change of settings
-     * @throws CommandRejectedException if a partition has no leader whose log could be the measure
+     * @throws CommandRejectedException if such a partition has no leader to compare with
      */
     static List<MetadataEvent> ofFollowers(
             MetadataImage before, MetadataImage after, String name, PartitionRules rules) {
@@ -133,21 +133,26 @@ public final class TierSwitch {
         }
     }
 
-    /** Why a broker refuses these overrides of a topic at the cluster's level. A controller of an older version would accept them. */
+    /**
+     * Why these topic settings are refused at the cluster's level; empty if they are not. Brokers check this themselves, because a
+     * controller of an older version would accept the settings.
+     */
     public static Optional<String> findLevelFault(MetadataImage image, Map<String, String> overrides) {
         return TierSettings.isEnabled(overrides) && !image.allows(Capability.TIERED_STORAGE)
                 ? Optional.of(LEVEL_TOO_LOW)
                 : Optional.empty();
     }
 
-    /** Safety rule T15. */
+    /** Rejects the command if the cluster's level is too low for tiered storage (safety rule T15). */
     static void requireLevel(MetadataImage image) {
         if (!image.allows(Capability.TIERED_STORAGE)) {
             throw invalid(LEVEL_TOO_LOW);
         }
     }
 
-    /** These events, and after them what the new cuts among them do to the store (safety rule T6). */
+    /**
+     * These events, followed by one that applies their mirror cuts to the partitions' tiered storage, if any is needed (safety rule T6).
+     */
     static List<MetadataEvent> withCuts(MetadataImage before, List<MetadataEvent> events) {
         List<TierEvent> changes = new ArrayList<>();
         for (MetadataEvent event : events) {

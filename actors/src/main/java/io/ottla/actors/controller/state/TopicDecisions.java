@@ -33,7 +33,7 @@ public final class TopicDecisions {
     /**
      * Decides with these defaults.
      *
-     * @param random draws topic ids and where the first leader of a topic stands
+     * @param random draws topic ids, and breaks ties in the choice of a topic's first leader
      */
     public TopicDecisions(ControllerDefaults defaults, RandomGenerator random) {
         this(defaults, random, new BrokerLoads());
@@ -83,7 +83,7 @@ public final class TopicDecisions {
         }
     }
 
-    /** With {@code mayClamp}, fewer replicas do while fewer brokers are registered (safety rule C7). */
+    /** The events that create a topic. With {@code mayClamp}, it gets fewer replicas if too few brokers are registered (safety rule C7). */
     List<MetadataEvent> creation(MetadataImage image, NewTopic wanted, boolean mayClamp) {
         checkName(image, wanted.name());
         Assignments assignments = new Assignments(image, loads);
@@ -119,8 +119,8 @@ public final class TopicDecisions {
     }
 
     /**
-     * New partitions begin above the leader epochs of a deleted topic of the same name. A consumer keeps its position by name, and only the
-     * epoch tells it that the position is of other records.
+     * Raises the leader epochs of new partitions above those of a deleted topic of the same name. A consumer keeps its position by topic
+     * name, and only the leader epoch tells it that the position belongs to the deleted topic.
      */
     private static List<MetadataEvent> aboveDeletedEpochs(
             MetadataImage image, String name, List<MetadataEvent> events) {
@@ -144,7 +144,7 @@ public final class TopicDecisions {
         return all;
     }
 
-    /** A partition is born with all its replicas in sync; those whose broker is fenced are not. */
+    /** Takes the replicas on inactive brokers out of the ISRs of new partitions, which are created with all replicas in sync. */
     private List<MetadataEvent> withoutSleepers(MetadataImage image, Uuid id, int firstNew) {
         BrokerStates brokers = new BrokerStates(image);
         return new PartitionSweep(image, defaults.rules())
@@ -155,7 +155,7 @@ public final class TopicDecisions {
                         PartitionDraft::createdWithoutInactive);
     }
 
-    /** The balancer leaves partitions that were placed by hand alone (safety rule B4). */
+    /** Pins new partitions that were assigned manually, so that the balancer leaves them alone (safety rule B4). */
     private List<MetadataEvent> pinned(MetadataImage image, Uuid id, int firstNew) {
         return new PartitionSweep(image, defaults.rules())
                 .of(

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
  * a network partition.
  */
 public final class AbsenceBook {
-    /** A longer pause between two looks is one in which the controller did not run. */
+    /** The most time that one observation adds. A longer gap between two observations means that the controller did not run. */
     static final long LONGEST_STEP_MS = 5_000;
 
     /** A broker that answers but has not opened its logs after so long counts as gone. */
     public static final long LONGEST_START_MS = 3_600_000;
 
-    /** Brokers that are away for less are not worth a word: a cluster that starts has none at first. */
+    /** A shorter absence is not reported to operators, because all brokers are absent at first when a cluster starts. */
     private static final long TELL_AFTER_MS = 60_000;
 
     private final Map<Integer, Long> goneMs = new HashMap<>();
@@ -33,9 +33,9 @@ public final class AbsenceBook {
     private long pausedMs;
 
     /**
-     * Looks at the brokers.
+     * Adds the time since the last call to each broker's absence or presence.
      *
-     * @param answering those whose processes answer
+     * @param answering the brokers whose processes answer heartbeats, fenced or not
      */
     void observe(MetadataImage image, Set<Integer> answering, long nowMs) {
         long step = Math.min(nowMs - lastLookMs.orElse(nowMs), LONGEST_STEP_MS);
@@ -71,7 +71,7 @@ public final class AbsenceBook {
                 .collect(Collectors.toSet());
     }
 
-    /** Nobody counts as lost while half of the brokers are gone, or if {@code healAfterMs} is 0. */
+    /** Classifies the brokers. No broker counts as lost while half of the brokers are gone, or if {@code healAfterMs} is 0. */
     Absences conclusions(long healAfterMs) {
         boolean heals = healAfterMs > 0 && missed.isEmpty();
         return new Absences(

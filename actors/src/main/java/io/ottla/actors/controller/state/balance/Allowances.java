@@ -5,11 +5,11 @@ import io.ottla.actors.metadata.Mover;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Adds up how fast the partitions of throttled moves grow. The throttle lets that pass too, so that a move always ends. */
+/** Adds up the write rates of the partitions in throttled moves. A broker adds that sum to its throttle, so that a move always ends. */
 final class Allowances {
     private Allowances() {}
 
-    /** For each broker that receives or sends such a copy. */
+    /** The allowance of each broker that receives or sends a throttled copy. */
     static Map<Integer, Allowance> of(ClusterModel cluster) {
         Map<Integer, Allowance> allowances = new HashMap<>();
         for (RunningMove move : cluster.running) {

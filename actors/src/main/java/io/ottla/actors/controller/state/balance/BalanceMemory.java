@@ -11,10 +11,10 @@ import java.util.Set;
 final class BalanceMemory {
     final Settling settling = new Settling();
 
-    /** The directories that passed the upper mark and have not reached the lower one. */
+    /** The directories that are being relieved: they have passed the upper mark, and are not yet back at the lower mark. */
     final Set<DirectoryName> relieved = new HashSet<>();
 
-    /** The moves that this controller began and that may still run, by their targets. They keep the reasons. */
+    /** The moves that this controller began and that may still run, by target replica. The metadata lacks their goals and reasons. */
     final Map<ReplicaKey, Move> begun = new HashMap<>();
 
     /** When a partition last moved from or to a broker. Entries end with the cooldown. */
@@ -54,7 +54,7 @@ final class BalanceMemory {
         movedAtMs.put(move.target(), nowMs);
     }
 
-    /** The replica has not moved, so nothing keeps it from the next move. */
+    /** Ends the cooldown of a cancelled move, because its replica has not moved. */
     void cancelled(Move move) {
         movedAtMs.remove(move.source());
         movedAtMs.remove(move.target());

@@ -4,14 +4,14 @@ import io.ottla.actors.metadata.MetadataImage;
 import java.util.List;
 
 /**
- * What a round of the balancer asks the metadata's writer for.
+ * The changes that a round of the balancer asks the metadata writer to make.
  *
  * @param basis the metadata that the round saw; the writer refuses what no longer fits
  * @param repairs the steps of healing and of decommissions
  * @param start moves of replicas and of leaders
- * @param cancel the targets of reassignments that are taken back
+ * @param cancel the target replicas of the reassignments to cancel
  * @param run the state of the run after this round
- * @param electsLeaders whether a replica that becomes the first also takes the leadership at once
+ * @param electsLeaders whether a new preferred leader is also elected at once
  */
 public record BalanceOrders(
         MetadataImage basis,

@@ -21,13 +21,13 @@ import java.util.stream.Stream;
  * @param executing whether an operator has asked to run the plan once
  * @param started the goals whose moves have begun; they go on until they are fully met
  * @param draining the log directories that an operator empties
- * @param orderedAt the sequence number of the operator's last order, which ends the waiting times
+ * @param orderedAt the metadata's sequence number at the operator's last order; a new value ends the settling time and the cooldowns
  */
 public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName> draining, long orderedAt) {
-    /** Where it is stored, and the resource through which clients describe and order a run. */
+    /** The config resource that stores the run. Clients describe it to read the plan, and alter it to give orders. */
     public static final ConfigResource PLACE = ConfigResource.topic(BalanceOrder.RESOURCE);
 
-    /** Why a cluster of a lower level only plans, and the way out. */
+    /** The message for a cluster whose level allows plans but no moves. It names the remedy. */
     public static final String LEVEL_TOO_LOW = "moves need level " + Capability.BALANCER.level()
             + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'";
 
@@ -37,7 +37,7 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
     private static final String ORDERED_AT = "ordered.at";
     private static final String DEFAULT_MODE = "default.mode";
 
-    /** A path may hold any other character. */
+    /** Separates the items of a stored list. It is the only character that a path cannot contain. */
     private static final String SEPARATOR = "\0";
 
     public BalanceRun {
@@ -64,7 +64,10 @@ public record BalanceRun(boolean executing, Set<Goal> started, Set<DirectoryName
         return Stream.of(stored.getOrDefault(name, "").split(SEPARATOR, -1));
     }
 
-    /** Marks a cluster that begins at level 3. All its placements by hand are pinned, so the balancer may move the others. */
+    /**
+     * The event that makes {@code auto} the default mode of a cluster that begins at level 3 or higher. Such a cluster has pinned every
+     * manual placement, so the balancer may move all other partitions.
+     */
     public static MetadataEvent ofNewCluster() {
         return new MetadataEvent.ConfigChanged(PLACE, DEFAULT_MODE, Optional.of(BalanceMode.AUTO.label()));
     }

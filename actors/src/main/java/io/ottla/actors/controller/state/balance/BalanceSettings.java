@@ -11,11 +11,11 @@ import java.util.Map;
 /**
  * The settings {@code ottla.balance.*}.
  *
- * @param settleMs how long no broker must have joined, left or restarted
- * @param bytesPerSecond in and out, for each broker
+ * @param settleMs how long moves wait after a broker has joined, left or restarted
+ * @param bytesPerSecond the limit on each broker's copying, in each direction
  * @param cooldownMs how long a moved replica stays
- * @param highPercent a directory above it is relieved
- * @param lowPercent relief ends there, and no move fills its target beyond it; at most {@code highPercent}
+ * @param highPercent the upper mark: replicas move off a directory that is fuller
+ * @param lowPercent the lower mark: those moves end there, and balancing fills no target beyond it; at most {@code highPercent}
  * @param excludedTopics names, or prefixes that end in {@code *}
  * @param electsLeaders {@code auto.leader.rebalance.enable}
  * @param healAfterMs {@code ottla.self.heal.after.ms}

@@ -12,27 +12,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides which replicas move, and when: for healing, decommissions and balance (safety rules R6, R13, B1 to B7). Each round plans anew from the metadata and from reports that are no
- * older than it, so a round never depends on the plan of an earlier one. One thread at a time.
+ * Decides which replicas move, and when: for healing, decommissions and balance (safety rules R6, R13, B1 to B7). Each round plans anew
+ * from the metadata and from reports that are no older than that metadata. So a round never depends on the plan of an earlier one. Used by
+ * one thread at a time.
  */
 public final class Balancer {
-    /** A broker that is only busy reports again sooner. */
+    /** After this time without a report, healing stops waiting for a broker's replica sizes. A broker that is only busy reports sooner. */
     private static final long REPORT_OVERDUE_MS = 20_000;
 
     private final BalanceMemory memory = new BalanceMemory();
     private final AbsenceBook absences = new AbsenceBook();
     private MetadataImage observed = MetadataImage.EMPTY;
 
-    /** Whether the last status may tell of a repair, and so must not stay when that has ended. */
+    /** Whether the last round found partitions to heal. If so, a change of placement needs a new round, or the status would be stale. */
     private boolean hadPatients;
 
-    /** Takes note of every change of the metadata. It costs no more than a look at the brokers. */
+    /** Notes changes of brokers and new orders. Call it for every change of the metadata; it visits only the brokers. */
     public void follow(MetadataImage image, long nowMs) {
         memory.follow(image, nowMs);
     }
 
     /**
-     * Looks at the brokers, about once a second. Returns whether a round is due for a repair.
+     * Updates the brokers' absences; call it about once a second. Returns whether healing needs a round now.
      *
      * @param answering the brokers whose processes answer, fenced or not
      * @param healAfterMs how long a broker must be gone before its replicas are replaced; 0 for never
@@ -49,16 +50,17 @@ public final class Balancer {
         return changed || (placed && (hadPatients || HealingGoal.hasWork(image, now)));
     }
 
-    /** The writer has begun these moves of a round's orders. */
+    /** Records the moves of a round that the metadata writer has begun, and starts their cooldowns. */
     public void began(List<Move> moves, long nowMs) {
         moves.forEach(move -> memory.began(move, nowMs));
     }
 
     /**
-     * Plans, and picks what begins now.
+     * Runs one round: plans, and picks the moves that begin now.
      *
      * @param image the metadata when the reports were asked for
-     * @param reports those of an earlier process, or measured before the broker had this image, are ignored (safety rule B2)
+     * @param reports the brokers' reports. One from an earlier process, or measured before the broker had this image, is ignored
+     *     (safety rule B2)
      * @param older the brokers whose version sends no reports
      */
     public Round round(

@@ -11,16 +11,18 @@ final class BrokerModel {
     /** Its position among the brokers of the model. */
     final int index;
 
-    /** The same number for all brokers of a rack. A broker without a rack counts to the assumed one, or has one to itself. */
+    /**
+     * The same number for all brokers of a rack. A broker without a rack gets that of the largest rack, or its own if no broker has a rack.
+     */
     final int rack;
 
-    /** Whether it is active, stays in the cluster and has a current report. Only such brokers give and take. */
+    /** Whether the broker is {@link #active} and has a current report. Balancing moves replicas only between such brokers. */
     final boolean usable;
 
-    /** Whether it tells no rack although others do. */
+    /** Whether the broker has no rack although other brokers do. */
     boolean lacksRack;
 
-    /** Whether it is unfenced and stays in the cluster. */
+    /** Whether the broker is unfenced, not in controlled shutdown and not decommissioned. */
     boolean active;
 
     boolean reported;
@@ -28,7 +30,7 @@ final class BrokerModel {
     /** Whether its version sends no reports. */
     boolean older;
 
-    /** Whether its reports have been missing for longer than a busy broker's do. */
+    /** Whether its reports have been missing for longer than high load would explain. */
     boolean silentForLong;
 
     /** The sum of its partitions' weights. */
@@ -61,7 +63,7 @@ final class BrokerModel {
         return best;
     }
 
-    /** The directory with the most room for a repair; null if it has none. */
+    /** The directory with the most room for a replica that healing adds; null if the broker has reported none. */
     @Nullable
     DirectoryModel roomiestForRepair(boolean mayPassMark) {
         DirectoryModel best = null;
@@ -73,7 +75,7 @@ final class BrokerModel {
         return best;
     }
 
-    /** The largest replica that it may take; negative if it takes none. */
+    /** The size in bytes of the largest replica that balancing may move here; negative if the broker takes none. */
     long room() {
         DirectoryModel best = emptiest();
         return usable && best != null ? best.room() : -1;

@@ -7,19 +7,19 @@ import java.util.Optional;
 
 /** Finds the moves whose target is lost or full (safety rule B7). */
 public final class Cancels {
-    /** A target that is back sooner keeps what it has copied. */
+    /** The longest that a move waits for a fenced target. A target that returns sooner keeps what it has copied. */
     private static final long MAX_ABSENCE_MS = 30_000;
 
     private Cancels() {}
 
-    /** Whether a reassignment can be taken back without losing a complete replica that the partition may need. */
+    /** Whether a reassignment can be cancelled without losing a complete replica that the partition may need. */
     public static boolean isSafe(PartitionImage partition) {
         boolean arrived = partition.addingReplicas().stream()
                 .anyMatch(id -> partition.isr().contains(id) || partition.elr().contains(id));
         return partition.hasLeader() && (!arrived || partition.isr().containsAll(partition.replicas()));
     }
 
-    /** Why this move cannot end well; empty if it can. */
+    /** The reason to cancel this move; empty if it can complete. */
     static Optional<String> why(RunningMove move, ClusterModel cluster, Settling settling, long nowMs) {
         BrokerImage target = cluster.image.brokers().get(move.to());
         if (target == null || DrainedBrokers.of(cluster.image).contains(move.to())) {

@@ -42,8 +42,8 @@ final class ClusterModel {
     /**
      * The brokers whose reports are not waited for.
      *
-     * @param older those whose version sends none
-     * @param overdue those whose reports have long been missing
+     * @param older the brokers whose version sends no reports
+     * @param overdue the brokers whose reports have long been missing
      */
     record Silences(Set<Integer> older, Set<Integer> overdue) {}
 
@@ -181,7 +181,10 @@ final class ClusterModel {
         }
     }
 
-    /** Whether the sizes of its replicas are known, or not worth waiting for. A move is then cancelled if its target fills up. */
+    /**
+     * Whether this broker has reported its replica sizes, or the report is not worth waiting for. A copy that begins without a known size
+     * is cancelled if its target fills up.
+     */
     boolean tellsSizes(int id) {
         BrokerModel broker = brokersById.get(id);
         return broker != null && (broker.reported || broker.older || broker.silentForLong);
@@ -191,7 +194,7 @@ final class ClusterModel {
         return Optional.ofNullable(brokersById.get(id));
     }
 
-    /** For a broker that has not told its directories. */
+    /** Whether the dynamic setting cordons all directories of this broker. It needs no report, so it also works for an older broker. */
     boolean isWhollyCordoned(int id) {
         return Cordon.dynamic(image, id).filter(Cordon::coversAll).isPresent();
     }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** What it costs to take a broker out of the cluster, together with those that are being decommissioned already. */
+/** Checks whether a broker may be decommissioned, and what the cluster loses by it. Decommissions under way count as complete. */
 public final class DecommissionCheck {
     /** DescribeConfigs shows a check as the settings of this reserved topic name, followed by the broker's id. */
     public static final String RESOURCE = "/decommission/";
@@ -25,7 +25,7 @@ public final class DecommissionCheck {
     /** The setting with the {@link #losses}, one in each line. */
     public static final String LOSSES = "losses";
 
-    /** With fewer, one rack has a majority of the voters. */
+    /** With fewer racks than this, one rack has a majority of the voters. */
     private static final int SAFE_RACKS = 3;
 
     private final MetadataImage image;
@@ -45,7 +45,7 @@ public final class DecommissionCheck {
         staying.removeAll(leaving);
     }
 
-    /** Why it must not begin, with the way out. It names only the topics that are {@code shown}. */
+    /** Why the decommission must not begin, with the remedy; empty if it may. The text names only topics that {@code shown} accepts. */
     public Optional<String> refusal(Predicate<String> shown) {
         return lastBroker().or(this::lostMajority).or(() -> lastCopies(shown));
     }
@@ -88,7 +88,7 @@ public final class DecommissionCheck {
                 : Optional.empty();
     }
 
-    /** Safety rule Q9. */
+    /** The refusal if the broker is a voter that cannot leave without costing the live voters their majority (safety rule Q9). */
     Optional<String> lostMajority() {
         if (!votes.voters().contains(broker) || !votes.after(image, leaving).contains(broker)) {
             return Optional.empty();
@@ -115,7 +115,7 @@ public final class DecommissionCheck {
                         + " which needs another replica or a replacement of the node");
     }
 
-    /** Of those that have a replica on the broker. */
+    /** The sorted names of the partitions that have a replica on the broker and match {@code chosen}. */
     private List<String> partitions(BiPredicate<TopicImage, PartitionImage> chosen) {
         List<String> names = new ArrayList<>();
         for (TopicImage topic : image.topics().all()) {

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A log directory while a plan is made. */
 final class DirectoryModel {
-    /** Even an urgent repair leaves a tenth of the disk free, or this much. */
+    /** Even urgent healing leaves a tenth of the disk free, or this many bytes if that is less. */
     private static final long MOST_KEPT_FREE_BYTES = 4L << 30;
 
     final BrokerModel broker;
@@ -18,10 +18,10 @@ final class DirectoryModel {
     /** The bytes in use once all moves are complete. */
     long usedBytes;
 
-    /** How many replicas the report lists in it, those that leave or arrive included. */
+    /** How many replicas the report lists in this directory, including those that leave or arrive. */
     int reportedReplicas;
 
-    /** Whether a replica arrives whose size no report tells. */
+    /** Whether a replica of unknown size is arriving. The directory then takes no other replica. */
     boolean awaitsUnknownBytes;
 
     private final boolean open;
@@ -56,17 +56,20 @@ final class DirectoryModel {
         return open;
     }
 
-    /** The most bytes that a move may bring; negative if it takes no replica. */
+    /** The bytes that balancing may add before the lower mark is reached; negative if the directory takes no replica. */
     long room() {
         return open && !awaitsUnknownBytes ? limitBytes - peakBytes : -1;
     }
 
-    /** The same for a repair, which may fill it up to the upper mark (safety rule R13). */
+    /**
+     * The bytes that healing may add (safety rule R13); negative if the directory takes no replica. The limit is the upper mark. With
+     * {@code mayPassMark}, only the space of {@link #MOST_KEPT_FREE_BYTES} stays free.
+     */
     long roomForRepair(boolean mayPassMark) {
         return open && !awaitsUnknownBytes ? (mayPassMark ? urgentLimitBytes : repairLimitBytes) - peakBytes : -1;
     }
 
-    /** Whether it is fuller now than a repair may make it. */
+    /** Whether the reported usage is above the limit of {@link #roomForRepair}. */
     boolean isBeyondRepairs(boolean mayPassMark) {
         return load.usedBytes() > (mayPassMark ? urgentLimitBytes : repairLimitBytes);
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Empties the directories that an operator drains, and relieves those that are too full. A move within the broker comes first. */
 final class DiskGoal {
-    /** More directories are not named, so that the status fits a message. */
+    /** The most stuck directories that the status names, so that it fits into one message. */
     private static final int MAX_NAMED = 10;
 
     private final Plan plan;
@@ -27,7 +27,7 @@ final class DiskGoal {
         brokers = plan.cluster.usableBrokers();
     }
 
-    /** The operator has named the directory, so pins do not keep a replica from another directory of its broker. */
+    /** Plans to empty a directory. An operator has asked for that, so even a pinned replica may move to another directory of its broker. */
     void drain(DirectoryModel directory) {
         String reason = "the directory " + directory.name() + " is drained";
         if (directory.load.failed()) {
@@ -66,7 +66,7 @@ final class DiskGoal {
         }
     }
 
-    /** Takes the smallest replica that suffices, else the largest that fits. */
+    /** Moves replicas until the excess is gone. Each time it tries the smallest replica that covers the excess, or else the largest. */
     private void relieve(
             DirectoryModel directory,
             List<ReplicaModel> held,
@@ -89,7 +89,7 @@ final class DiskGoal {
         }
     }
 
-    /** The replicas that stay there so far, the largest first. */
+    /** The directory's replicas that have no move yet, the largest first. */
     private static List<ReplicaModel> bySize(DirectoryModel directory) {
         return directory.replicas.stream()
                 .filter(replica -> !replica.moved)

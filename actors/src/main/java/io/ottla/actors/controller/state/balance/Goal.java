@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What a move is for, the most important first. A move never harms an earlier goal. */
 public enum Goal {
-    /** Each partition has its replicas, and none is on a broker that leaves. */
+    /** Healing: each partition has its replicas, and none is on a broker that leaves. */
     REPAIR,
     /** An operator empties a log directory. */
     DRAIN,
@@ -14,7 +14,7 @@ public enum Goal {
     DISK,
     /** The brokers have the same number of replicas. */
     REPLICAS,
-    /** The brokers have the same number of first replicas. */
+    /** The brokers are preferred leader of the same number of partitions. */
     LEADERS;
 
     /** The name in metrics, in the plan and in the metadata. */

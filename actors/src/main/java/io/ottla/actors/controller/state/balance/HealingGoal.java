@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives every partition the copies that its topic asks for (safety rule R6): when a broker is lost, unregistered or decommissioned, and when
- * brokers have joined that a clamped topic was waiting for (C7). It is planned before all other goals, in every mode and at every level.
+ * Gives every partition the replicas that its topic asks for (safety rule R6). It acts when a broker is lost, unregistered or
+ * decommissioned. It also acts when brokers join while a topic has fewer replicas than its replication factor (C7). Healing is planned
+ * before all other goals, in every mode and at every level.
  */
 public final class HealingGoal {
     /** The most partitions that get new replicas at once for each {@link Purpose}, so that the cluster keeps serving. */
@@ -28,14 +29,16 @@ public final class HealingGoal {
     /** For brokers with several directories, where the new replicas go. */
     final Map<Integer, List<ReplicaDirectory>> directories = new HashMap<>();
 
-    /** The partitions that do not have the replicas they should, the most urgent first. */
+    /** One planner for each partition that is being reassigned or lacks the replicas it should have, the urgent ones first. */
     final List<HealingPlanner> planners = new ArrayList<>();
 
     private final Map<Purpose, Integer> running = new EnumMap<>(Purpose.class);
 
-    /** Why replicas are added. Each purpose has its own limit, so that slow growth never delays a repair. */
+    /** Why replicas are added. Each purpose has its own limit, so that slow growth never delays the replacement of a lost replica. */
     private enum Purpose {
-        /** Replaces a lost or drained replica. That one stays assigned meanwhile, so there are more than wanted. */
+        /**
+         * Replaces a replica on a lost or decommissioned broker. The old replica stays assigned meanwhile, so there are more than wanted.
+         */
         REPAIR,
         /** Reaches the replication factor, after brokers have joined or an operator has raised it. */
         GROWTH;
@@ -57,13 +60,13 @@ public final class HealingGoal {
                 }
             }
         }
-        // Where room is scarce, it goes to these first.
+        // Urgent partitions are planned first, so that they get the disk space if it is scarce.
         planners.sort(Comparator.comparing(planner -> !planner.isUrgent()));
         HealingSites sites = new HealingSites(cluster, roster);
         planners.forEach(planner -> planner.plan(sites).ifPresent(target -> begin(planner, target, sites)));
     }
 
-    /** Whether a round may find something to do. It costs much less than a round. */
+    /** Whether a round may find a partition to heal. This check costs much less than a round. */
     static boolean hasWork(MetadataImage image, Absences absences) {
         Roster roster = new Roster(image, absences);
         return image.topics().all().stream()
@@ -73,7 +76,7 @@ public final class HealingGoal {
     private void begin(HealingPlanner planner, List<Integer> target, HealingSites sites) {
         PartitionModel partition = planner.partition;
         PartitionImage image = partition.image;
-        // A running move is changed despite the limit: giving up its target may be what makes room.
+        // The limit does not apply to a change of a running reassignment: dropping its target may be what makes room.
         if (!image.isReassigning() && !takeSlot(Purpose.of(partition, target))) {
             return;
         }
@@ -99,13 +102,13 @@ public final class HealingGoal {
         return running.merge(purpose, 1, Integer::sum) <= MAX_AT_ONCE;
     }
 
-    /** Who stays in the cluster, and who does not. */
+    /** Tells the brokers that stay in the cluster from those that are lost, decommissioned or unregistered. */
     static final class Roster {
         final MetadataImage image;
         final Absences absences;
         final Set<Integer> drained;
 
-        /** How many brokers can have replicas, those counted that are away. */
+        /** How many brokers can hold replicas: all that are registered and not decommissioned, including fenced ones. */
         final int possible;
 
         private final boolean allStay;
@@ -133,7 +136,8 @@ public final class HealingGoal {
             if (partition.isReassigning() || replicas.size() != Math.min(topic.wantedReplicas(partition), possible)) {
                 return true;
             }
-            // A replica that is in sync is on a registered broker.
+            // A shortcut: a replica in the ISR is on a registered broker, so with a full ISR and allStay no replica has
+            // to leave.
             return !(allStay && partition.isr().size() == replicas.size())
                     && !replicas.stream().allMatch(this::isStaying);
         }

@@ -8,7 +8,7 @@ enum HealingObstacle {
     BROKERS_DOWN,
     /** A replica has to leave, and one that stays on a running broker does not catch up. */
     OUT_OF_SYNC,
-    /** The other brokers have only directories that are cordoned or failed, or that do not answer. */
+    /** All log directories of the other brokers are cordoned, have failed or do not answer. */
     NO_DIRECTORY,
     /** The copy fits on no other broker. */
     NO_ROOM

@@ -18,7 +18,9 @@ import java.util.TreeSet;
 public final class HealingPause {
     private HealingPause() {}
 
-    /** A partition lacks {@code count} replicas on these absent brokers; healing has replaced the rest of them. */
+    /**
+     * A partition lacks {@code count} replicas. {@code absent} are its absent brokers; healing has replaced all but {@code count} of them.
+     */
     private record Shortfall(List<Integer> absent, int count) {}
 
     /**
@@ -41,8 +43,9 @@ public final class HealingPause {
     }
 
     /**
-     * The metadata says how many absent replicas of a partition were replaced, but not which. Partitions that leave no choice
-     * come first; the others take brokers that are needed anyway, then those that registered last.
+     * The absent brokers whose replicas are still needed. The metadata says how many absent replicas of a partition were replaced, but not
+     * which. So the partitions that leave no choice are counted first. The other partitions pick brokers that are needed anyway, then the
+     * brokers that registered last.
      */
     private static Set<Integer> needed(List<Shortfall> shortfalls) {
         Set<Integer> needed = new TreeSet<>();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class HealingPlanner {
     final PartitionModel partition;
 
-    /** Why it cannot go on; null if it can, or waits for something that ends by itself. */
+    /** Why healing of the partition is stuck; null if it can go on, or waits for something that ends by itself. */
     @Nullable
     HealingObstacle obstacle;
 
@@ -39,7 +39,10 @@ final class HealingPlanner {
         wanted = partition.topic.wantedReplicas(image);
     }
 
-    /** Whether its copies may pass the upper mark of a disk (safety rule R13): the cluster needs it, or it has lost two and has one left. */
+    /**
+     * Whether new replicas may fill a disk beyond the upper mark (safety rule R13). They may for a topic of the cluster's own services, and
+     * for a partition that has only one of three or more replicas left.
+     */
     boolean isUrgent() {
         List<Integer> original = Moves.original(image);
         int present = 0;
@@ -49,7 +52,7 @@ final class HealingPlanner {
         return ServiceTopics.isOne(partition.topic.name()) || (present == 1 && original.size() > 2);
     }
 
-    /** Whether healing or a decommission moves it now, or has a step for it. */
+    /** Whether healing or a decommission is reassigning the partition, or has planned a step for it in this round. */
     boolean isUnderWay() {
         return partition.repairing
                 || (image.hasLeader()
@@ -58,7 +61,7 @@ final class HealingPlanner {
                         && !image.isMovedBy(Mover.OPERATOR));
     }
 
-    /** The brokers that shall have it next; empty if it is well or must wait. */
+    /** The target replicas of the next step; empty if the partition needs no step or must wait. Also sets {@link #obstacle}. */
     Optional<List<Integer>> plan(HealingSites sites) {
         Optional<List<Integer>> target = Optional.empty();
         if (!image.hasLeader()) {
@@ -68,7 +71,7 @@ final class HealingPlanner {
         } else if (Moves.onlyAdds(image)) {
             target = withoutLostTargets().or(() -> withoutUselessTargets(sites)).or(this::unthrottled);
         } else {
-            // The balancer's move is taken back when its target is gone (safety rule B7).
+            // A move of the balancer is cancelled when its target is gone (safety rule B7).
             target = withoutLostTargets()
                     .filter(original -> image.isMovedBy(Mover.BALANCER))
                     .or(() -> aroundTheLost(sites));
@@ -84,7 +87,7 @@ final class HealingPlanner {
         return target;
     }
 
-    /** Healing spreads the preferred leaders when a partition grows, and when its first replica leaves. */
+    /** Orders the target to spread the preferred leaders, if the partition grows or its preferred leader leaves. */
     List<Integer> ordered(List<Integer> target, HealingSites sites) {
         boolean grows = target.size() > image.replicas().size() && target.size() <= wanted;
         boolean losesFirst = !target.contains(image.replicas().get(0));
@@ -93,7 +96,10 @@ final class HealingPlanner {
                 : target;
     }
 
-    /** A partition that only has to leave a decommissioned broker lacks nothing, so its copying may be throttled. */
+    /**
+     * The mover to record for the step, which selects the throttle. A partition that only has to leave a decommissioned broker lacks no
+     * replica, so its copying may be throttled.
+     */
     Mover mover() {
         if (image.isMovedBy(Mover.OPERATOR) && unthrottled().isEmpty()) {
             return Mover.OPERATOR;
@@ -118,7 +124,10 @@ final class HealingPlanner {
         return chosen;
     }
 
-    /** A replica is not waited for on a broker that went away for good before it had it, nor by a decommission on one that is away. */
+    /**
+     * Drops the unfinished replicas of a reassignment if it adds a replica on a lost or leaving broker. A decommission drops them as soon
+     * as such a broker is away. Returns the replicas that remain; empty if the reassignment can go on.
+     */
     private Optional<List<Integer>> withoutLostTargets() {
         boolean waitsForLost = image.addingReplicas().stream()
                 .anyMatch(id -> !roster.isStaying(id)
@@ -127,7 +136,10 @@ final class HealingPlanner {
         return waitsForLost ? Optional.of(Moves.holders(image)) : Optional.empty();
     }
 
-    /** What is added to a partition that has lost a replica is a repair, which no throttle may hold back. */
+    /**
+     * Takes over a throttled reassignment that only adds replicas, if one of the original replicas is lost. No throttle may delay the
+     * replacement of a lost replica. Returns the unchanged replicas, because the step changes only the {@link #mover}.
+     */
     private Optional<List<Integer>> unthrottled() {
         boolean throttled = image.isMovedBy(Mover.OPERATOR)
                 || (image.isMovedBy(Mover.DECOMMISSION) && image.isr().size() < wanted);
@@ -137,7 +149,7 @@ final class HealingPlanner {
         return repairs ? Optional.of(image.replicas()) : Optional.empty();
     }
 
-    /** Gives up a copy whose disk is full (safety rule B7), or that replaces a broker which is back. */
+    /** Drops an unfinished replica whose disk is full (safety rule B7), or that replaces a broker which has returned. */
     private Optional<List<Integer>> withoutUselessTargets(HealingSites sites) {
         if (!image.isMovedBy(Mover.HEALING) && !image.isMovedBy(Mover.DECOMMISSION)) {
             return Optional.empty();
@@ -157,8 +169,8 @@ final class HealingPlanner {
     }
 
     /**
-     * An operator's move does not wait for a broker that is gone for good, and what it has reached stays: in the place of the lost
-     * one a copy is kept that was to go, or another broker gets it.
+     * Changes the target of an operator's reassignment that includes a lost or leaving broker, and keeps the progress so far. An in-sync
+     * replica that was to be removed takes that broker's place. If there is none, another broker gets a new replica.
      */
     private Optional<List<Integer>> aroundTheLost(HealingSites sites) {
         List<Integer> target = Moves.target(image);
@@ -182,12 +194,12 @@ final class HealingPlanner {
         List<Integer> target;
         if (hasLeaving()) {
             if (kept.size() < Math.min(wanted, roster.possible)) {
-                // A broker that is away for the moment can take the copy when it is back.
+                // Wait: a broker that is down for now can take the replica when it returns.
                 return Optional.empty();
             }
             target = kept;
         } else if (kept.size() > wanted) {
-            // The newest stands last; one that does not catch up goes in its place.
+            // Remove a replica that does not catch up, or else the newest, which is last in the list.
             Integer surplus = kept.stream()
                     .filter(id -> !image.isr().contains(id)
                             && roster.absences.settled().contains(id))
@@ -201,7 +213,7 @@ final class HealingPlanner {
         return allInSync ? Optional.of(target) : Optional.empty();
     }
 
-    /** The running brokers whose replicas stay, and are not on their way into sync. */
+    /** The active brokers whose replicas stay, are out of the ISR, and are not expected to catch up. */
     List<Integer> lagging() {
         return partition.replicas.stream()
                 .filter(replica -> replica.broker.active

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the brokers for the replicas that a repair adds: one with room, in a rack that the partition lacks, and with the least load. */
+/** Chooses the broker for each replica that healing adds: one with room, in a rack that the partition lacks, and with the least load. */
 final class HealingSites {
     private final ClusterModel cluster;
     private final Roster roster;
@@ -29,10 +29,10 @@ final class HealingSites {
     }
 
     /**
-     * Adds replicas to the model, fewer if there are not so many places.
+     * Adds up to {@code count} replicas to the model, and returns their brokers. It adds fewer if too few brokers can take one.
      *
-     * @param neighbours the replicas whose racks are better not shared
-     * @param urgent whether it may pass the upper mark of a disk
+     * @param neighbours the brokers whose racks the new replicas should avoid
+     * @param urgent whether the new replicas may fill a disk beyond the upper mark
      */
     List<Integer> choose(PartitionModel partition, int count, List<Integer> neighbours, boolean urgent) {
         List<Integer> chosen = new ArrayList<>();
@@ -56,9 +56,10 @@ final class HealingSites {
         int bestRank = Integer.MAX_VALUE;
         double bestCost = 0;
         for (BrokerModel site : sites) {
-            // A broker without a rack may stand in any.
+            // A broker without a rack may really be in a used rack, so it ranks behind one in an unused rack.
             int rank = racks.get(site.rack) ? 2 : (site.lacksRack ? 1 : 0);
-            // The growth of the sum of the squares of both loads, each in average replicas.
+            // How much the replica would raise the sum of squares of the brokers' replica counts and weights. Weights
+            // are measured in average replicas.
             double cost = site.replicas + site.weight / meanWeight * (partition.weight() / meanWeight);
             if ((rank < bestRank || (rank == bestRank && cost < bestCost))
                     && !has(partition, site)
@@ -79,7 +80,7 @@ final class HealingSites {
         if (site.older) {
             return !cluster.isWhollyCordoned(site.id);
         }
-        // An empty replica fills nothing.
+        // An empty replica takes no space, so it may go to a disk above the upper mark.
         boolean mayPassMark = urgent || partition.bytes == 0;
         DirectoryModel directory = site.roomiestForRepair(mayPassMark);
         return directory != null && partition.bytesToReserve() <= directory.roomForRepair(mayPassMark);
@@ -101,7 +102,7 @@ final class HealingSites {
         }
     }
 
-    /** Why no broker was chosen; empty if none is missing, or a report is awaited. */
+    /** Why {@link #choose} found no broker. Empty if every active broker has the partition already, or if a size is not yet known. */
     Optional<HealingObstacle> obstacle(PartitionModel partition) {
         List<BrokerModel> others =
                 sites.stream().filter(site -> !has(partition, site)).toList();
@@ -120,7 +121,7 @@ final class HealingSites {
         return known ? Optional.of(HealingObstacle.NO_ROOM) : Optional.empty();
     }
 
-    /** Whether the directory to which a copy goes has failed, or is fuller than a repair may make it. */
+    /** Whether the directory of the new replica on {@code target} has failed, or is fuller than healing may make it. */
     boolean hasOverflown(PartitionModel partition, int target, boolean urgent) {
         return cluster.broker(target)
                 .map(partition::on)
@@ -131,8 +132,8 @@ final class HealingSites {
     }
 
     /**
-     * The target of a partition in an order that spreads the preferred leaders. The first place changes if its broker leaves, or if it has
-     * more than its share and a broker that is added has fewer.
+     * Orders the target replicas to spread the preferred leaders. The preferred leader changes if its broker is not in the target. It also
+     * changes if that broker has more than its share of preferred leaders, and an added broker has at least two fewer.
      */
     List<Integer> withLeader(List<Integer> before, List<Integer> target) {
         int first = before.get(0);

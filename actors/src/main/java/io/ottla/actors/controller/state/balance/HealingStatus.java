@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Tells people how repairs and decommissions stand, and what they can do where one is stuck. */
+/** Describes the progress of healing and of decommissions for operators, with the remedy where one is stuck. */
 record HealingStatus(ClusterModel cluster, HealingGoal repairs, Absences absences, KnownVotes votes) {
     private static final int NAMED = 3;
 
-    /** Why partitions stay without their replicas. A decommission tells of its own. */
+    /** Why partitions still lack replicas. Partitions on a decommissioned broker are left to {@link #decommissions}. */
     List<String> unmet() {
         Set<Integer> drained = DrainedBrokers.of(cluster.image);
         List<String> unmet = new ArrayList<>();
@@ -31,7 +31,7 @@ record HealingStatus(ClusterModel cluster, HealingGoal repairs, Absences absence
         return unmet;
     }
 
-    /** Those of the registered brokers, by id. */
+    /** The state of each decommissioned broker that is still registered, in the order of ids. */
     List<Decommission> decommissions() {
         return new TreeSet<>(DrainedBrokers.of(cluster.image))
                 .stream()
@@ -118,7 +118,7 @@ record HealingStatus(ClusterModel cluster, HealingGoal repairs, Absences absence
         return away;
     }
 
-    /** Such as "a-0, a-1, b-0 and 4 more"; empty for none. */
+    /** Names the first few partitions, such as "a-0, a-1, b-0 and 4 more"; empty if there are none. */
     static Optional<String> named(Collection<String> partitions) {
         String first = partitions.stream().limit(NAMED).collect(Collectors.joining(", "));
         return Optional.of(partitions.size() > NAMED ? first + " and " + (partitions.size() - NAMED) + " more" : first)

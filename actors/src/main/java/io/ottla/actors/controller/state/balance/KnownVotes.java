@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The voters of the metadata journal, which the metadata does not tell.
+ * The voters of the metadata journal. The metadata image does not contain them.
  *
  * @param voters their node ids; empty while they are unknown
- * @param stuck those of them that store no entries
+ * @param stuck the voters that fail to store entries
  * @param most {@code ottla.metadata.voters}
  */
 public record KnownVotes(List<Integer> voters, List<Integer> stuck, int most) implements Controller.Internal {
-    /** Before they are known. */
+    /** The value until the voters are known. */
     public static final KnownVotes NONE = new KnownVotes(List.of(), List.of(), 1);
 
-    /** The voters that the {@link VoterPlan} reaches with the brokers that run now. One that cannot leave is still among them. */
+    /** The voters once the {@link VoterPlan} has done all it can with the brokers that run now. A voter that cannot leave is among them. */
     List<Integer> after(MetadataImage image, Set<Integer> leaving) {
         List<VoterPlan.Standing> brokers = image.brokers().values().stream()
                 .map(broker -> new VoterCandidate(

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reorders replicas until each broker is first in the same number of partitions. Where the busiest broker shares no partition with the
- * idlest, the first place is passed along a chain of brokers.
+ * Reorders replicas until each broker is preferred leader of the same number of partitions. If the busiest broker shares no partition with
+ * the idlest, preferred leaderships are passed along a chain of brokers.
  */
 final class LeaderGoal {
     private static final String THINGS = "preferred leaders";
@@ -23,15 +23,15 @@ final class LeaderGoal {
     private final Spread spread;
     private final TopicShares shares;
 
-    /** By the indexes of two brokers; null until it is needed. */
+    /** Indexed by the giving broker, then the receiving one. An entry is null until it is needed. */
     private final @Nullable Handover[][] handovers;
 
-    /** The partitions whose first place one broker can pass to another. */
+    /** The partitions whose preferred leadership one broker can pass to another. */
     private final class Handover {
         final List<ReplicaModel> firsts = new ArrayList<>();
         final Offers offers;
 
-        /** How many of them have not been passed to any broker. */
+        /** How many of these partitions have not been passed to any broker yet. */
         int left;
 
         Handover(BrokerModel from) {
@@ -97,7 +97,7 @@ final class LeaderGoal {
             }
             List<BrokerModel> chain = chainFrom(source, seen);
             if (!chain.isEmpty()) {
-                // From the end, so that no broker gains before it has given.
+                // Pass from the end of the chain, so that no broker gains a leadership before it has given one.
                 String reason = spread.reason(source, chain.get(0), THINGS);
                 for (int i = 0; i + 1 < chain.size(); i++) {
                     pass(chain.get(i + 1), chain.get(i), reason);
@@ -109,8 +109,10 @@ final class LeaderGoal {
     }
 
     /**
-     * The shortest chain to a broker that has at least two fewer, from that broker back to the source; empty if there is none. The
-     * brokers between have one fewer. A broker that a failed search has seen cannot help a source that has as many.
+     * The shortest chain from the source to a broker with at least two preferred leaders fewer; empty if there is none. The list begins
+     * with that broker and ends with the source. Each broker in between has one fewer than the source.
+     *
+     * @param seen the brokers that failed searches have visited. They cannot help another source with the same count, so they are skipped
      */
     private List<BrokerModel> chainFrom(BrokerModel source, BitSet seen) {
         Map<BrokerModel, BrokerModel> giver = new HashMap<>();

@@ -7,7 +7,7 @@ import org.apache.kafka.common.Uuid;
 /**
  * One step of a plan.
  *
- * @param from the broker that gives the replica or the first place
+ * @param from the broker that gives up the replica or the preferred leadership
  * @param to the broker that takes it; the same as {@code from} for a move between directories
  * @param fromPath the directory that the replica leaves; empty for a move of the leader
  * @param toPath the directory that the replica goes to; empty for a move of the leader
@@ -30,11 +30,11 @@ public record Move(
         REPLICA,
         /** Copies a replica to another log directory of its broker. */
         DIRECTORY,
-        /** Makes another replica the first, and copies nothing. */
+        /** Makes another replica the preferred leader, and copies nothing. */
         LEADER
     }
 
-    /** What it does. */
+    /** The kind of this move, derived from its goal and its brokers. */
     public Kind kind() {
         if (goal == Goal.LEADERS) {
             return Kind.LEADER;
@@ -50,7 +50,7 @@ public record Move(
         return new ReplicaKey(topicId, partition, to);
     }
 
-    /** For people; {@code left} are the bytes that it has yet to copy. */
+    /** This move as the status shows it; {@code left} is the number of bytes that it has yet to copy. */
     BalanceStatus.Move shown(long left, boolean running, String why) {
         boolean within = kind() == Kind.DIRECTORY;
         return new BalanceStatus.Move(

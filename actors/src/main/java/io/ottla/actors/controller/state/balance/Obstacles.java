@@ -2,7 +2,7 @@ package io.ottla.actors.controller.state.balance;
 
 import java.util.List;
 
-/** The words for what keeps a goal from being met. */
+/** The status messages that say why a goal cannot be met. */
 final class Obstacles {
     static final String HELD = "the partitions are pinned, excluded or out of sync";
 

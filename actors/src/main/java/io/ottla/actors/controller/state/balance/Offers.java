@@ -10,8 +10,9 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one broker can give away: first of the topic of which it has most more than the target, then the one that evens out their weights best. Each choice goes on
- * where the last one ended, so a long plan does not look at the same unsuitable replicas for every move.
+ * Chooses the replicas that one broker gives away. It prefers the topic in which the broker most exceeds the target broker, and then the
+ * replica that best evens out the two brokers' weights. Each search resumes where the last one ended, so a long plan does not examine the
+ * same unsuitable replicas for every move.
  */
 final class Offers {
     private final BrokerModel broker;
@@ -21,10 +22,10 @@ final class Offers {
     /** The replicas of each topic that has been looked at, the smallest first. */
     private final Deque<Deque<ReplicaModel>> topics = new ArrayDeque<>();
 
-    /** The replicas from here on have not been looked at. */
+    /** The index of the first entry of {@link #replicas} that is not yet in {@link #topics}. */
     private int next;
 
-    /** Offers these replicas of the broker; those of one topic stand together. */
+    /** Offers these replicas of the broker. The replicas of one topic must be adjacent in the list. */
     Offers(BrokerModel broker, List<ReplicaModel> replicas, TopicShares shares) {
         this.broker = broker;
         this.replicas = replicas;
@@ -57,7 +58,12 @@ final class Offers {
         return Optional.of(taken);
     }
 
-    /** The replica at one end of a topic's queue, and how far its weight is from the ideal. */
+    /**
+     * A candidate: the replica at one end of a topic's queue.
+     *
+     * @param lead how many more of this topic the broker has than the target
+     * @param miss how far the replica's weight is from the ideal
+     */
     private record Offer(Deque<ReplicaModel> topic, boolean largest, int lead, long miss) {
         boolean beats(Offer other) {
             return lead > other.lead || (lead == other.lead && miss < other.miss);
@@ -90,7 +96,7 @@ final class Offers {
         return new ArrayDeque<>(ofTopic);
     }
 
-    /** Sends unsuitable replicas to the back; returns whether a suitable one stands first then. */
+    /** Rotates the queue until a suitable replica is first. Returns false if there is none. */
     private static boolean turnTo(Deque<ReplicaModel> topic, Predicate<ReplicaModel> suits) {
         for (int left = topic.size(); left > 0; left--) {
             if (suits.test(topic.element())) {

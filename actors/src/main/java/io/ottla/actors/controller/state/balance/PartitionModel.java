@@ -24,10 +24,10 @@ final class PartitionModel {
     /** Whether the balancer may change its replicas. */
     final boolean free;
 
-    /** Whether a step of a repair is planned for it, so that no other goal changes its replicas. */
+    /** Whether a healing step is planned for the partition. No other goal then changes its replicas. */
     boolean repairing;
 
-    /** The size of its largest replica, without what the store has. */
+    /** The size of its largest replica, without the segments that are in tiered storage. */
     long bytes;
 
     /** How fast its leader's log grows. */
@@ -44,7 +44,10 @@ final class PartitionModel {
         replicas = new ArrayList<>(image.replicas().size());
     }
 
-    /** A move ends only when all replicas are in sync. A plan may follow up a move of the balancer, but no other. */
+    /**
+     * Whether a move may be planned. All replicas must be in sync, because a move ends only then. During a reassignment, a further move may
+     * be planned only if the balancer began that reassignment.
+     */
     private static boolean isWhole(PartitionImage partition) {
         return partition.isReassigning()
                 ? partition.isMovedBy(Mover.BALANCER)
@@ -55,12 +58,12 @@ final class PartitionModel {
         return topic.name() + "-" + image.partition();
     }
 
-    /** What a replica means to its broker: its bytes, and those of an hour's writes. */
+    /** The load that one replica puts on its broker: its bytes, plus an hour of writes. */
     long weight() {
         return bytes + bytesPerSecond * WEIGHED_SECONDS;
     }
 
-    /** Its bytes, and what is written while a repair copies them. */
+    /** The space for a replica that healing adds: its bytes, plus an estimate of what is written during the copy. */
     long bytesToReserve() {
         return bytes + Math.min(bytes, bytesPerSecond * RESERVED_SECONDS);
     }

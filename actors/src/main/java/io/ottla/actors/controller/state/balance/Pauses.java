@@ -15,7 +15,7 @@ import java.util.Set;
 final class Pauses {
     private Pauses() {}
 
-    /** What holds back every move. */
+    /** The pause that holds back every move of balancing: the mode is off, or the cluster's level is too low. */
     static Optional<Pause> ofAll(MetadataImage image, BalanceSettings settings) {
         if (settings.mode() == BalanceMode.OFF) {
             return Optional.of(PauseReason.OFF.because(BalanceMode.SETTING + " is off"));
@@ -25,7 +25,7 @@ final class Pauses {
                 : Optional.empty();
     }
 
-    /** What makes the plan incomplete, because a broker or a partition is not as it will be. */
+    /** The pause that leaves the plan incomplete: a broker is down, healing is at work, or a report is missing. */
     static Optional<Pause> ofCluster(ClusterModel cluster, HealingGoal repairs) {
         MetadataImage image = cluster.image;
         Set<Integer> drained = DrainedBrokers.of(image);

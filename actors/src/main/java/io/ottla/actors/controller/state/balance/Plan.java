@@ -29,7 +29,10 @@ final class Plan {
         return replica.partition.free && isAtRest(replica);
     }
 
-    /** The same for a disk that needs room. A replica that it keeps out of sync may leave too, if all others are in sync. */
+    /**
+     * Whether this replica may go to another broker to free its disk. Unlike {@link #mayLeave}, this allows a replica that its full disk or
+     * failed log keeps out of the ISR, if all other replicas are in sync.
+     */
     boolean mayLeaveDisk(ReplicaModel replica) {
         PartitionImage image = replica.partition.image;
         boolean lagsAlone = replica.partition.open
@@ -58,7 +61,7 @@ final class Plan {
                 && !isCooling(partition, target);
     }
 
-    /** A broker without a rack may stand in one that the partition has already. */
+    /** Such a replica must not move to a broker without a rack, which may really be in a rack that the partition uses already. */
     private static boolean isOnlyOneInItsRack(ReplicaModel replica) {
         return replica.partition.replicas.size() > 1 && replica.partition.replicasIn(replica.broker.rack) == 1;
     }
@@ -90,7 +93,7 @@ final class Plan {
         });
     }
 
-    /** Counts the move of a replica that is still at its source; a sign of -1 takes that back. */
+    /** Updates the counts and bytes of source and target; a sign of -1 undoes that. The replica must still name its source broker. */
     private static void count(ReplicaModel replica, @Nullable DirectoryModel left, DirectoryModel target, int sign) {
         int first = replica.partition.replicas.get(0) == replica ? sign : 0;
         replica.broker.replicas -= sign;
@@ -105,7 +108,7 @@ final class Plan {
         }
     }
 
-    /** Makes this replica the first of its partition. */
+    /** Makes this replica the preferred leader of its partition. */
     void lead(ReplicaModel replica, String reason) {
         ReplicaModel first = replica.partition.replicas.get(0);
         add(Goal.LEADERS, replica.partition, first.broker, replica.broker, "", "", reason);

@@ -21,10 +21,10 @@ final class ReplicaGoal {
         final BrokerModel broker;
         final Offers offers;
 
-        /** The targets that can take none of them. */
+        /** The indexes of the target brokers that can take none of this broker's replicas. */
         final BitSet exhausted = new BitSet();
 
-        /** Whether the racks let one of them go to a rack. It spares a search for each broker there. */
+        /** For each rack, whether any of this broker's replicas may move there. It saves a search for each broker of that rack. */
         final Map<Integer, Boolean> mayGoToRack = new HashMap<>();
 
         Source(BrokerModel broker) {

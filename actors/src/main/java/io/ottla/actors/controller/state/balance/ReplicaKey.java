@@ -2,5 +2,5 @@ package io.ottla.actors.controller.state.balance;
 
 import org.apache.kafka.common.Uuid;
 
-/** The replica of a partition on one broker, whether it is there or not. */
+/** Identifies a partition's replica on one broker. The replica need not exist. */
 public record ReplicaKey(Uuid topicId, int partition, int broker) {}

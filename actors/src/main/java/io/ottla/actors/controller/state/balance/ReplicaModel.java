@@ -7,7 +7,7 @@ final class ReplicaModel {
     final PartitionModel partition;
     BrokerModel broker;
 
-    /** Null if no report names it. */
+    /** Its log directory; null if no report names the replica. */
     @Nullable
     DirectoryModel directory;
 

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Puts together the reports that answer one round's question. A report that lacks a piece is missing. */
+/** Assembles the brokers' load reports for one round from their pieces. A report that lacks a piece counts as missing. */
 public final class ReportCollector {
     private final long round;
     private final MetadataImage image;
@@ -23,7 +23,7 @@ public final class ReportCollector {
         asked.forEach(broker -> pieces.put(broker.id(), new ArrayList<>()));
     }
 
-    /** The metadata when the question was sent. */
+    /** The metadata at the time when the reports were requested. */
     public MetadataImage image() {
         return image;
     }

@@ -9,7 +9,7 @@ import java.util.Map;
  * The result of one round of the balancer.
  *
  * @param directories for each broker, the log directories that replicas shall move to, or be created in when they arrive
- * @param allowances for each broker that takes part in a throttled move, what its throttle adds
+ * @param allowances for each broker that takes part in a throttled move, the rates that it adds to its throttle
  * @param busy whether moves run or can start, so that the next round should follow soon
  * @param log what an operator should read in the node's log
  */

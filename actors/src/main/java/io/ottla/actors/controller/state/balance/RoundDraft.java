@@ -53,7 +53,8 @@ final class RoundDraft {
         if (settings.mode() != BalanceMode.OFF) {
             balance(plan);
         }
-        // A cancelled move changes the cluster that the plan assumed.
+        // Start nothing in a round that cancels a move (each cancel adds to the log): the plan assumed that the move
+        // completes.
         List<Move> starting = log.isEmpty() ? Starts.of(plan, this::mayBegin) : List.of();
         starting.forEach(this::chooseDirectory);
         BalanceRun next = nextRun(plan, starting);
@@ -79,7 +80,7 @@ final class RoundDraft {
                 log);
     }
 
-    /** Whether to look again soon. A repair is about to begin, or may wait for a report. */
+    /** Whether the next round should follow soon: a healing step begins, healing awaits a report, or an order waits out a short pause. */
     private boolean endsByItself(Optional<Pause> pause) {
         boolean ordered = run.executing() || !run.draining().isEmpty();
         boolean awaitsReport =
@@ -181,7 +182,7 @@ final class RoundDraft {
                 : Optional.empty();
     }
 
-    /** A broker with one directory has no choice. */
+    /** Tells the target broker which directory receives the replica. A broker with only one directory need not be told. */
     private void chooseDirectory(Move move) {
         if (move.kind() == Move.Kind.DIRECTORY) {
             memory.began(move, nowMs);

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy that is under way, whoever began it.
+ * A copy of a replica that is under way. The balancer, healing or an operator may have begun it.
  *
  * @param target the directory that receives it; null if no report names it yet
  * @param fromPath the directory that it leaves within its broker; empty for a copy from another broker
@@ -30,7 +30,7 @@ record RunningMove(
         return isWithinBroker() ? partition.bytes : Math.max(0, partition.bytes - partition.copiedBytes);
     }
 
-    /** Whether the broker that receives it from another cannot use the new log. */
+    /** Whether this is a move between brokers, and the new log on the target broker has failed. */
     boolean hasFailedAtTarget() {
         return !isWithinBroker() && partition.replicas.stream().anyMatch(one -> one.broker.id == to && one.offline);
     }
@@ -50,7 +50,7 @@ record RunningMove(
                         : "it waits for a leader");
     }
 
-    /** As the step of a plan, for a move whose plan is not known any more. */
+    /** Rebuilds the {@link Move} for a copy that an earlier controller planned. Its goal and reason are no longer known. */
     Move asMove() {
         return new Move(
                 Goal.REPLICAS,

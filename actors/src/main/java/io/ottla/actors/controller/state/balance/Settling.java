@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Remembers when each broker last joined, left, restarted or was fenced. A new controller counts its start as such a change (safety rule B6). */
+/**
+ * Remembers when each broker last joined, left, restarted or was fenced. A new controller counts its start as such a change
+ * (safety rule B6).
+ */
 final class Settling {
     private final Map<Integer, Long> changedAtMs = new HashMap<>();
     private Map<Integer, BrokerImage> brokers = Map.of();
@@ -36,13 +39,13 @@ final class Settling {
         return !before.keySet().equals(brokers.keySet());
     }
 
-    /** An operator wants moves now. Only later changes make them wait. */
+    /** Ends the settling time of all brokers, because an operator wants moves now. A later change starts it again. */
     void excuseAll() {
         lastChangeMs = OptionalLong.empty();
         excused.addAll(brokers.keySet());
     }
 
-    /** How long the whole cluster has yet to stay as it is; 0 once it has settled. */
+    /** The time until the whole cluster has settled; 0 once it has. */
     long leftMs(long settleMs, long nowMs) {
         return lastChangeMs.isEmpty() ? 0 : Math.max(0, settleMs - (nowMs - lastChangeMs.getAsLong()));
     }

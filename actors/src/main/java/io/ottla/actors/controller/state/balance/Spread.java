@@ -25,14 +25,13 @@ final class Spread {
         before = brokers.stream().mapToInt(count).toArray();
     }
 
-    /** The mean count. */
     double mean() {
         return IntStream.of(before).average().orElse(0);
     }
 
     /**
-     * Whether a broker began outside the band around what the moves since have given it. That share is the mean, unless racks, pins or
-     * disks allow less.
+     * Whether a broker's count at the start was outside the {@link #BAND} around its count after the planned moves. That planned count is
+     * the broker's share: the mean, unless racks, pins or disks allow less.
      */
     boolean wasUneven() {
         return IntStream.range(0, before.length).anyMatch(i -> isFar(before[i], count.applyAsInt(brokers.get(i))));

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** Picks the moves of a plan that begin now. */
 final class Starts {
-    /** So many partitions get another leader in one round, so that few clients look for one at a time. */
+    /** The most leader moves in one round, so that few clients have to find a new leader at the same time. */
     private static final int MAX_LEADER_MOVES = 200;
 
     private final ClusterModel cluster;
@@ -44,9 +44,10 @@ final class Starts {
             if (goal == null || move.goal().compareTo(goal) > 0) {
                 break;
             }
-            // A later move of the partition builds on this one, whether it begins or not.
+            // Only a partition's first move may begin. Its later moves build on the first, even if that does not begin
+            // now.
             boolean picked = starts.isFirstOfItsPartition(move) && mayBegin.test(move) && starts.pick(move);
-            // A leader's move may be a link of a chain, so none overtakes another.
+            // A leader move may be part of a chain, so no later one may begin before it.
             if (!picked && move.kind() == Move.Kind.LEADER) {
                 break;
             }

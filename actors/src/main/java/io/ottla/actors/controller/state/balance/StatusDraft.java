@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Describes a plan and the balancer's running moves for people. */
+/** Builds the status that operators see from a plan and the balancer's running moves. */
 final class StatusDraft {
     private final ClusterModel cluster;
     private final List<BalanceStatus.Move> shown = new ArrayList<>();

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
-/** Counts a topic's replicas, or its first replicas, on the brokers. */
+/** Counts a topic's replicas, or only its preferred leaders, on each broker. */
 final class TopicShares {
-    /** A smaller topic is counted anew each time. An array for each would take too much memory. */
+    /** The counts of a topic with fewer partitions are not cached, because an array for every topic would take too much memory. */
     private static final int FEWEST_PARTITIONS_KEPT = 8;
 
     private final ClusterModel cluster;
@@ -19,7 +19,7 @@ final class TopicShares {
         this.firstOnly = firstOnly;
     }
 
-    /** How many more of this partition's topic one broker has than another. */
+    /** How many more replicas, or preferred leaders, of this partition's topic {@code one} has than {@code other}. */
     int lead(PartitionModel partition, BrokerModel one, BrokerModel other) {
         TopicImage topic = partition.topic;
         if (topic.partitions().size() == 1) {

@@ -13,28 +13,30 @@ import java.util.UUID;
  * the position that the broker reports, and are resent.
  */
 public final class FeedBook {
-    /** A broker that has less than it was sent, and no more than this long ago, has lost something. */
+    /** Events count as lost, and are resent, when a broker that is behind has made no progress for this long. */
     static final long PATIENCE_MS = 1_000;
 
-    /** A broker that says itself that something is missing is sent it at most this often. */
+    /** The shortest time between two resends to a broker that reports a gap itself. */
     static final long RESEND_MS = 200;
 
     private final Map<Integer, Position> positions = new HashMap<>();
 
     /**
-     * @param sent the last event it was sent
-     * @param has the last event it said it had
-     * @param progressMs when it last got closer, or began to have something to get
-     * @param resentMs when it was last sent something for the second time
+     * The state of the feed to one broker process.
+     *
+     * @param sent the last event that was sent to the broker
+     * @param has the last event that the broker has reported
+     * @param progressMs when the broker last made progress, or began to be behind
+     * @param resentMs when events were last resent to the broker
      */
     private record Position(UUID incarnation, long sent, long has, long progressMs, long resentMs) {}
 
     /**
-     * A broker says, with a heartbeat or its registration, what it has.
+     * Records the position that a broker reports in a heartbeat response or its registration.
      *
-     * @param has the last event it has
+     * @param has the last event that the broker has
      * @param committed the last committed event
-     * @return from which event on it has to be sent everything up to the last, if it has to; counts as sent from now on
+     * @return the sequence number after which the caller must send all events; empty if nothing is due. Those events now count as sent
      */
     public OptionalLong told(int broker, UUID incarnation, long has, long committed, long nowMs) {
         Position before = positions.get(broker);
@@ -51,7 +53,7 @@ public final class FeedBook {
         return OptionalLong.empty();
     }
 
-    /** A broker was sent events that follow an image it has not got. The result is that of {@link #told}. */
+    /** Records that a broker has received events that do not follow its image. The result has the same meaning as that of {@link #told}. */
     public OptionalLong missing(int broker, UUID incarnation, long has, long committed, long nowMs) {
         Position before = positions.get(broker);
         boolean justSent =
@@ -64,11 +66,11 @@ public final class FeedBook {
     }
 
     /**
-     * Events are committed.
+     * Records a commit of events.
      *
-     * @param after the last event before them
-     * @param committed the last of them
-     * @return the brokers to send them to: those that have been sent all before
+     * @param after the last event before the commit
+     * @param committed the last event of the commit
+     * @return the brokers to send the new events to: those that have been sent all earlier events
      */
     public List<Integer> follow(long after, long committed, long nowMs) {
         List<Integer> due = new ArrayList<>();
@@ -83,7 +85,7 @@ public final class FeedBook {
         return due;
     }
 
-    /** Only these brokers are registered. */
+    /** Forgets all brokers except these. */
     public void keep(Set<Integer> brokers) {
         positions.keySet().retainAll(brokers);
     }

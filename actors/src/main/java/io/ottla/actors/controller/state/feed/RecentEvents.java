@@ -18,7 +18,7 @@ public final class RecentEvents {
     private long after;
 
     /**
-     * Nothing yet.
+     * An empty buffer.
      *
      * @param after the last event before the first one added
      * @param maxWeight how many changes are kept
@@ -28,7 +28,7 @@ public final class RecentEvents {
         this.maxWeight = maxWeight;
     }
 
-    /** The next event is committed. */
+    /** Adds the next committed event, and drops the oldest events beyond the bound. */
     public void add(MetadataEvent event) {
         events.addLast(event);
         weight += weight(event);
@@ -38,7 +38,7 @@ public final class RecentEvents {
         }
     }
 
-    /** Everything that follows this event, or nothing if that is not known any more (or not known yet). */
+    /** The events after this sequence number; empty if some of them were dropped, or if the number is beyond the newest event. */
     public Optional<List<MetadataEvent>> since(long sequenceNr) {
         if (sequenceNr < after || sequenceNr > after + events.size()) {
             return Optional.empty();

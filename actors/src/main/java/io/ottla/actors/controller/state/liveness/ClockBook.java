@@ -12,17 +12,17 @@ public final class ClockBook {
     /** Each process's time of day minus the controller's steady clock. */
     private final Map<UUID, Long> origins = new HashMap<>();
 
-    /** A process has told its time of day. */
+    /** Records the time of day that a process has reported. */
     public void heard(UUID process, long itsTimeMs, long steadyMs) {
         origins.put(process, itsTimeMs - steadyMs);
     }
 
-    /** Forgets all other processes. */
+    /** Forgets all processes except these. */
     public void retain(Collection<UUID> processes) {
         origins.keySet().retainAll(processes);
     }
 
-    /** The lower median. Empty while one node speaks for a cluster of several. */
+    /** The lower median of the nodes' times of day. Empty until two nodes have reported, or one in a cluster of one node. */
     public Optional<Long> timeMs(int nodes, long steadyMs) {
         List<Long> sorted = origins.values().stream().sorted().toList();
         return sorted.isEmpty() || sorted.size() < Math.min(2, nodes)

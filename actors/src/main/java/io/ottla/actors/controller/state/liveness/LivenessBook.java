@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Which brokers answer the controller's heartbeats, and from when on one that was fenced may serve again (safety rules M2,
- * M5). Only time in which the controller itself ran counts: after a takeover, or a late tick of its own, every broker gets a
- * fresh full interval. The broker of a node that was just downed is fenced without this book.
+ * Tracks which brokers answer the controller's heartbeats, and when a fenced broker may be unfenced (safety rules M2, M5). Only time in
+ * which the controller itself ran counts: after a takeover, or a late tick of its own, every broker gets a fresh full interval. The broker
+ * of a node that was just downed is fenced without this book.
  */
 public final class LivenessBook {
     private static final long NEVER = Long.MIN_VALUE;
@@ -41,7 +41,7 @@ public final class LivenessBook {
         }
     }
 
-    /** A book in which nobody stands yet. */
+    /** A book that knows no broker yet. */
     public LivenessBook(LivenessTiming timing) {
         this.timing = timing;
     }
@@ -51,16 +51,16 @@ public final class LivenessBook {
         return timing;
     }
 
-    /** Another timing holds from now on, and every broker gets a fresh full interval of it. */
+    /** Switches to another timing. The silence of every broker counts from now. */
     public void retime(LivenessTiming next, long nowMs) {
         timing = next;
         entries.values().forEach(entry -> entry.heardMs = nowMs);
     }
 
-    /** These are the registered brokers now. */
+    /** Updates the book to the registered nodes of this image, and notes which of them were fenced or unfenced. */
     public void follow(MetadataImage image, long nowMs) {
         if (lastTickMs == NEVER) {
-            // It may stand still before its first tick, too.
+            // So that the first tick also notices a pause of the controller.
             lastTickMs = nowMs;
         }
         entries.keySet().retainAll(image.nodes().keySet());
@@ -85,7 +85,7 @@ public final class LivenessBook {
         }
     }
 
-    /** Heartbeats are about to be sent. */
+    /** Call this before sending heartbeats. If the tick is late, the controller was paused, and every broker's silence counts from now. */
     public void tick(long nowMs) {
         if (lastTickMs != NEVER && nowMs - lastTickMs > timing.intervalMs() + timing.ownPauseMs()) {
             entries.values().forEach(entry -> entry.heardMs = nowMs);
@@ -93,7 +93,7 @@ public final class LivenessBook {
         lastTickMs = nowMs;
     }
 
-    /** A process answered; an answer of another than the registered one does not count. */
+    /** Records an answer to a heartbeat. It counts only if it comes from the broker's registered incarnation. */
     public void heard(int broker, UUID incarnation, long nowMs) {
         Entry entry = entries.get(broker);
         if (entry != null && entry.incarnation.equals(incarnation)) {
@@ -101,7 +101,7 @@ public final class LivenessBook {
         }
     }
 
-    /** The brokers whose registered processes answer, also those that are fenced because they have only begun to start. */
+    /** The brokers whose registered processes answer, including those that are still fenced because they are starting. */
     public Set<Integer> answering(long nowMs) {
         Set<Integer> result = new HashSet<>();
         entries.forEach((broker, entry) -> {
@@ -126,9 +126,9 @@ public final class LivenessBook {
     }
 
     /**
-     * Whether a fenced broker that has just answered may serve again.
+     * Whether a fenced broker that has just answered may be unfenced.
      *
-     * @param has the last event of the metadata it has: it must know that it was fenced
+     * @param has the last metadata event that the broker has. The broker must have seen its own fencing
      */
     public boolean mayServe(int broker, UUID incarnation, long has, long nowMs) {
         Entry entry = entries.get(broker);

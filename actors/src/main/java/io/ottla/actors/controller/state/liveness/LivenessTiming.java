@@ -1,14 +1,14 @@
 package io.ottla.actors.controller.state.liveness;
 
 /**
- * When silence means that a broker is gone, all in milliseconds.
+ * The times that decide when a broker is fenced and unfenced, all in milliseconds.
  *
- * @param intervalMs between two heartbeats
- * @param pauseMs how much longer than that an answer may take
- * @param ownPauseMs a tick of the controller that comes this much too late proves nothing about the brokers
- * @param firstDelayMs how long a broker that was fenced wrongly twice stays fenced after it answers again
- * @param lastDelayMs the most that this delay doubles to
- * @param calmMs a broker that lived this long without being fenced starts without a delay again
+ * @param intervalMs the time between two heartbeats
+ * @param pauseMs how much longer than one interval a broker may stay silent
+ * @param ownPauseMs if a tick of the controller is later than this, the silence so far is not held against the brokers
+ * @param firstDelayMs how long the same process stays fenced at least, when it is fenced for the second time
+ * @param lastDelayMs the limit of that delay, which doubles with each further fencing
+ * @param calmMs a broker that has served this long since it was last fenced is unfenced without a delay again
  */
 public record LivenessTiming(
         long intervalMs, long pauseMs, long ownPauseMs, long firstDelayMs, long lastDelayMs, long calmMs) {
@@ -18,7 +18,9 @@ public record LivenessTiming(
     /** The timing with the setting's default. */
     public static final LivenessTiming DEFAULT = ofSilence(1_500);
 
-    /** Five heartbeats fit into the silence. At least one is sent each second, because the answers also drive the metadata. */
+    /**
+     * The timing with five heartbeats in this silence. At least one is sent each second, because the answers also drive the metadata feed.
+     */
     public static LivenessTiming ofSilence(long silenceMs) {
         long intervalMs = Math.min(silenceMs / 5, 1_000);
         return new LivenessTiming(intervalMs, silenceMs - intervalMs, silenceMs / 5, 1_000, 60_000, 300_000);
@@ -29,7 +31,7 @@ public record LivenessTiming(
         return 5 * silenceMs();
     }
 
-    /** The longest silence of a broker that lives. */
+    /** The longest silence for which a broker is not fenced. */
     public long silenceMs() {
         return intervalMs + pauseMs;
     }

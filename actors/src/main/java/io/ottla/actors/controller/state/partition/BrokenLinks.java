@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
-/** Decides which brokers give way when Kafka connections between brokers stand still (safety rule M11). */
+/** Decides which brokers give up their leaderships when Kafka connections between brokers make no progress (safety rule M11). */
 final class BrokenLinks {
     private final Map<Link, Long> sinceMs =
             new TreeMap<>(Comparator.comparingInt(Link::low).thenComparingInt(Link::high));
@@ -22,7 +22,7 @@ final class BrokenLinks {
 
     private record Link(int low, int high) {}
 
-    /** Takes the newest reports in. A link is broken if either end cannot reach the other. */
+    /** Replaces the broken links by those of the newest reports. A link is broken if either end cannot reach the other. */
     void observe(Set<Integer> active, Map<Integer, StallReport> reports, long nowMs) {
         Set<Link> named = new HashSet<>();
         reports.forEach((broker, report) -> report.unreachable().stream()
@@ -37,7 +37,7 @@ final class BrokenLinks {
         }
     }
 
-    /** The brokers that have broken links to two brokers with fewer broken links. */
+    /** The brokers that count as cut off. Each has broken links to at least two brokers that have fewer broken links than it has. */
     Set<Integer> cutOff() {
         return broken.keySet().stream()
                 .filter(broker -> othersOf(broker).stream()
@@ -49,12 +49,14 @@ final class BrokenLinks {
     }
 
     /**
-     * One end of each other link that has been broken since this time. The link does not show which end is sick, but transactions wait
-     * while both ends lead. An end stays only if a third broker still copies from it. If both may stay, the one that has stayed
-     * so far does, or else the lower id.
+     * Chooses one end of each link that has been broken since {@code sinceAtMostMs} or longer, and returns the chosen brokers. They give up
+     * their leaderships. A single link does not show which end is faulty, but transactions wait while both ends lead.
      *
-     * @param sick the brokers that give way already
-     * @param followers the brokers that are in sync with a partition that this one leads, and would report a broken link
+     * <p>An end may keep leading only if a third broker still fetches from it. If both ends may, the one that has kept leading so far does,
+     * or else the one with the lower id.
+     *
+     * @param sick the brokers that give up their leaderships already; their links are skipped
+     * @param followers for a broker, the in-sync followers of its partitions that would report a broken link
      */
     Set<Integer> oneEndOfEach(long sinceAtMostMs, Set<Integer> sick, IntFunction<Set<Integer>> followers) {
         Set<Integer> before = givingWay;

@@ -8,24 +8,24 @@ import java.util.UUID;
 
 /** The eligibility of an image's brokers for roles in a partition. */
 public record BrokerStates(MetadataImage image) {
-    /** Registered, unfenced and not about to leave: may be elected, and may enter an ISR (KIP-841). */
+    /** Whether the broker is registered, unfenced and not in controlled shutdown. Only then may it be elected or join an ISR (KIP-841). */
     public boolean isActive(int id) {
         return image.liveBroker(id)
                 .filter(broker -> !broker.inControlledShutdown())
                 .isPresent();
     }
 
-    /** Unfenced: goes on with what it does, also while it leaves. */
+    /** Whether the broker is registered and unfenced. It may be in controlled shutdown, and still keep the roles that it has. */
     public boolean isUnfenced(int id) {
         return image.liveBroker(id).isPresent();
     }
 
-    /** Whether the cluster's level says that all of them read the metadata of this capability. */
+    /** Whether the cluster's level guarantees that all nodes can read the metadata of this capability. */
     public boolean read(Capability capability) {
         return image.allows(capability);
     }
 
-    /** Whether this is the registered process of the broker; an epoch of -1 is not known and agrees (KIP-903). */
+    /** Whether this broker epoch is that of the broker's registered process. The epoch -1 means unknown, and matches any (KIP-903). */
     public boolean isCurrent(int id, long brokerEpoch) {
         BrokerImage broker = image.brokers().get(id);
         return broker != null && (brokerEpoch == -1 || broker.epoch() == brokerEpoch);

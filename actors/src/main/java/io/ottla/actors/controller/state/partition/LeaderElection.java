@@ -14,12 +14,12 @@ import java.util.function.Supplier;
  * return of the last known leader when no complete replica is known (KIP-966). Both compare the replicas' logs (safety rule M13).
  *
  * @param replicas the assigned brokers in the order of preference
- * @param isr who is in sync
- * @param elr who is not, but holds everything committed
- * @param currentLeader who leads, or {@link PartitionImage#NO_LEADER}
- * @param lastKnownLeader who led before there was no leader
- * @param incomplete whose copy was lost or has only been begun, as far as they are not in sync again
- * @param logs what is known of the replicas' logs; asked only where no replica is complete
+ * @param isr the in-sync replicas
+ * @param elr the eligible leader replicas: outside the ISR, but with all committed records
+ * @param currentLeader the leader, or {@link PartitionImage#NO_LEADER}
+ * @param lastKnownLeader the broker that led last, if the partition has no leader
+ * @param incomplete the replicas whose log was lost or that a reassignment is adding, unless they have been in sync since
+ * @param logs the replicas' reports of their logs; used only if the ISR and the ELR have no candidate
  * @param needsMissingStore whether a replica with this log could serve only after a rebuild from a store that it cannot use
  */
 record LeaderElection(
@@ -32,7 +32,7 @@ record LeaderElection(
         Supplier<LogComparison> logs,
         BiPredicate<Integer, LogHistory> needsMissingStore) {
 
-    /** On what ground somebody leads. */
+    /** Why the winner may lead: it is in the ISR or the ELR, it has the last known leader's log, or the election is unclean. */
     enum Ground {
         IN_SYNC,
         ELIGIBLE,
@@ -40,17 +40,16 @@ record LeaderElection(
         UNCLEAN
     }
 
-    /** The outcome of an election. */
     record Elected(int leader, Ground ground) {}
 
     /**
-     * Holds the election.
+     * Elects from the ISR, else from the ELR, else by the last known leader's log, else uncleanly. Empty if no replica may lead yet.
      *
-     * @param active who may lead
-     * @param preferred whether the first assigned replica is to lead if it is in sync; else a leader that can stay stays
-     * @param unclean whether somebody who misses records may lead when nobody else can
-     * @param fallback who counts for that. The unfinished copy of a move does not, unless an operator asks: without the move the
-     *     partition would wait for its node
+     * @param active the brokers that may lead
+     * @param preferred whether the preferred replica takes over if it is in the ISR; otherwise a leader that can stay stays
+     * @param unclean whether a replica that may lack committed records is elected when there is no other candidate
+     * @param fallback the replicas that an unclean election considers. A replica that a reassignment is still adding counts only if an
+     *     operator asks, because without the reassignment the partition would wait for its own brokers
      */
     Optional<Elected> elect(IntPredicate active, boolean preferred, boolean unclean, IntPredicate fallback) {
         return (preferred ? first(replicas.subList(0, 1), isr, active) : first(List.of(currentLeader), isr, active))
@@ -62,7 +61,11 @@ record LeaderElection(
                 .or(() -> unclean ? anybody(active.and(fallback)) : Optional.empty());
     }
 
-    /** Nobody is known to hold everything any more. The one that led last most likely does, unless it has lost its tail. */
+    /**
+     * Elects if the ISR and the ELR are empty, so that no replica is known to have all committed records. The last known leader most likely
+     * has them, but a crash may have cost it the tail of its log. So the election waits for the awaited replicas, and a more complete copy
+     * of that log wins.
+     */
     private Optional<Elected> lastKnown(IntPredicate active) {
         if (!isr.isEmpty() || !elr.isEmpty()) {
             return Optional.empty();
@@ -76,8 +79,9 @@ record LeaderElection(
     }
 
     /**
-     * Who lacks a few records comes before whoever may lack all: the others are cut to what the new leader holds. A replica that was
-     * offline or lost counts again if it has records of a later leader than those have.
+     * The unclean election. The other replicas truncate their logs to the new leader's. So a replica that lacks a few records comes before
+     * an {@link #incomplete} one, which may lack all. An incomplete replica counts again if it has records of a later leader epoch than all
+     * the others.
      */
     private Optional<Elected> anybody(IntPredicate active) {
         LogComparison known = logs.get();
@@ -98,7 +102,11 @@ record LeaderElection(
                 .map(choice -> new Elected(settle(choice, candidates, known), Ground.UNCLEAN));
     }
 
-    /** A log that must be rebuilt has nothing that counts and the store lacks. So no record is lost if another one leads (safety rule T16). */
+    /**
+     * Returns the first choice, or a candidate with a more complete log. The winner is passed over if it must rebuild its log from tiered
+     * storage and cannot use the store, while another candidate can serve. That loses no record: all valid records of a log that must be
+     * rebuilt are also in the store (safety rule T16).
+     */
     private int settle(int firstChoice, List<Integer> candidates, LogComparison known) {
         int chosen = known.mostComplete(known.unlessDisproved(firstChoice, candidates), candidates);
         List<Integer> able = candidates.stream()
@@ -111,7 +119,7 @@ record LeaderElection(
                 : known.mostComplete(known.likeliest(able).orElse(able.get(0)), able);
     }
 
-    /** The last known leader is never passed over. */
+    /** Leaves out the unfinished copies of a compacted log that may lack keys. If the last known leader is one, all candidates stay. */
     private List<Integer> withAllKeys(List<Integer> candidates, LogComparison known) {
         List<Integer> whole = known.withAllKeys(candidates, id -> !incomplete.contains(id));
         return candidates.contains(lastKnownLeader) && !whole.contains(lastKnownLeader) ? candidates : whole;

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 /**
  * Compares the logs of a partition for which no replica is known to be complete (safety rule M13).
  *
- * @param logs of the replicas that have reported a log
+ * @param logs the log of each replica that has reported one
  * @param offline the replicas that have reported that they cannot use their log
  * @param awaited the replicas that an election waits for, because they have not reported or cannot lead yet
  * @param departed the replicas that have left the ISR, the last to leave first
@@ -24,17 +24,18 @@ record LogComparison(
         Set<Integer> awaited,
         List<Integer> departed,
         int uncleanEpoch) {
-    /** Nothing is known, and nobody is awaited. */
+    /** A comparison without reports, which waits for no replica. */
     static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of(), 0);
 
-    /** The same knowledge, for an election that does not wait. */
+    /** A copy of this comparison that waits for no replica. */
     LogComparison atOnce() {
         return new LogComparison(logs, offline, Set.of(), departed, uncleanEpoch);
     }
 
     /**
-     * The most complete log of the candidates that contains the first choice's. So no record of the first choice is lost. Among several
-     * that differ, the highest epoch does not decide: a replica may end in a later epoch with records that were never committed.
+     * The candidate with the most complete log that contains the first choice's log, so that no record of the first choice is lost. If
+     * several such logs diverge, the highest leader epoch does not decide. A replica may end in a later epoch with records that were never
+     * committed.
      */
     int mostComplete(int firstChoice, List<Integer> candidates) {
         if (!logs.containsKey(firstChoice)) {
@@ -49,8 +50,8 @@ record LogComparison(
     }
 
     /**
-     * The first choice, unless a log has committed other records in a later epoch. Then the first choice is an old copy of the last
-     * leader's log, such as that of a disk which was replaced and is mounted again.
+     * Returns the first choice, unless a candidate has committed different records in a later leader epoch. Then that candidate is
+     * returned. The first choice has only an old copy of the last leader's log, as on a disk that was replaced and is mounted again.
      */
     int unlessDisproved(int firstChoice, List<Integer> candidates) {
         return candidates.stream()
@@ -66,7 +67,9 @@ record LogComparison(
                 && uncleanEpoch <= witness.committedEpoch();
     }
 
-    /** Among equal logs, the one with the highest start leads. Another would bring deleted records back. */
+    /**
+     * Among logs that end like the chosen one, picks the one with the highest log start offset. Another would bring deleted records back.
+     */
     private int withLatestDeletion(int choice, List<Integer> reported) {
         LogHistory chosen = log(choice);
         return reported.stream()
@@ -86,8 +89,9 @@ record LogComparison(
     }
 
     /**
-     * Whether the log has missed a deletion of the other, and is longer only by records that were never committed. That shows in a
-     * replica that clean elections have led to a later epoch before the other's end.
+     * Whether {@code log} has missed a deletion of records in {@code other}, and is longer only by records that were never committed. The
+     * evidence is a replica that ends where {@code other} ends, and that clean elections have taken to a later leader epoch than the last
+     * one of {@code log}.
      */
     private boolean isDeposed(LogHistory log, LogHistory other) {
         boolean missedDeletion = other.isEmpty() ? other.endOffset() > 0 : log.startOffset() < other.startOffset();
@@ -100,8 +104,9 @@ record LogComparison(
     }
 
     /**
-     * Only committed records are deleted, so an emptied log stands for all below its end. That fails if it is from before an unclean
-     * election, and the other log has records from after it.
+     * Whether {@code log} is empty after a deletion, and so counts as containing the records of {@code other} below its own end. That is
+     * safe because only committed records are deleted. It does not hold if {@code log} is from before an unclean election and {@code other}
+     * has records from after it.
      */
     private boolean hasDeletedAllOf(LogHistory log, LogHistory other) {
         return log.isEmpty()
@@ -109,8 +114,8 @@ record LogComparison(
     }
 
     /**
-     * The candidates without the unfinished copies of a compacted log whose gaps begin within a whole, {@code trusted} one. Such a copy may
-     * be longer than that log, and yet lack most of its keys.
+     * Leaves out each unfinished copy of a compacted log whose first gap lies below the end of a whole, {@code trusted} log. Such a copy
+     * may be longer than the whole log, and yet lack most of its keys.
      */
     List<Integer> withAllKeys(List<Integer> candidates, IntPredicate trusted) {
         long wholeTo = candidates.stream()
@@ -125,7 +130,7 @@ record LogComparison(
                 .toList();
     }
 
-    /** Whether this replica and the others have reported, and it has a record of a later epoch than each of them. */
+    /** Whether replica {@code id} has a record of a later leader epoch than each of the others. False unless all of them have reported. */
     boolean endsInLaterEpoch(int id, List<Integer> others) {
         return logs.containsKey(id)
                 && others.stream()
@@ -138,8 +143,9 @@ record LogComparison(
     }
 
     /**
-     * A replica had all committed records when it left the ISR, so the last to leave comes first, unless a watermark disproves its log.
-     * Epochs and lengths decide only where that order is not known.
+     * Orders replicas by how likely they have all committed records. A log that contradicts the records below any replica's high watermark
+     * comes last. Otherwise the last replica to leave the ISR comes first, because it had all committed records when it left. Leader epochs
+     * and log ends decide only where that order is unknown.
      */
     private Comparator<Integer> likeliestFirst() {
         return Comparator.<Integer, Boolean>comparing(

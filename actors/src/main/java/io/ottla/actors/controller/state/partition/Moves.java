@@ -4,7 +4,7 @@ import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The way of a partition from the brokers that have it to those that shall have it. */
+/** Reads and begins reassignments, which take a partition from its original replicas to its target replicas. */
 public final class Moves {
     private Moves() {}
 
@@ -23,14 +23,14 @@ public final class Moves {
     }
 
     /**
-     * Whether copies are only being added, as healing does. It takes away what it does not need in one step; a move that takes away
-     * at its end is an operator's.
+     * Whether a reassignment is under way that only adds replicas. Healing works like that, and removes the surplus later in a step of its
+     * own. A reassignment that removes replicas at its end is an operator's or the balancer's.
      */
     public static boolean onlyAdds(PartitionImage partition) {
         return partition.isReassigning() && partition.removingReplicas().isEmpty();
     }
 
-    /** These, and whoever a reassignment under way has already brought so far that it holds everything committed. */
+    /** The {@link #original} replicas, plus those being added that have all committed records or may have the most complete log. */
     public static List<Integer> holders(PartitionImage partition) {
         List<Integer> result = new ArrayList<>(original(partition));
         partition.addingReplicas().stream()
@@ -47,8 +47,8 @@ public final class Moves {
     }
 
     /**
-     * Sends a partition to a target, in the place of any reassignment under way. Nobody who holds everything committed is
-     * dropped on the way: also a replica that an earlier reassignment was adding stays until the new one is complete.
+     * Begins a reassignment to this target, which replaces any reassignment under way. No replica with all committed records is dropped
+     * early. Even one that the replaced reassignment was adding stays until the new reassignment is complete.
      */
     public static PartitionDraft begin(PartitionDraft draft, PartitionImage partition, List<Integer> target) {
         if (partition.isReassigning() && target.equals(target(partition))) {

@@ -30,31 +30,51 @@ public final class PartitionDraft {
     private final PartitionImage before;
     private final PartitionRules rules;
     private final BrokerStates brokers;
+
+    /** The replicas that may have lost committed records. They leave both the ISR and the ELR. */
     private final Set<Integer> lackingRecords = new LinkedHashSet<>();
+
+    /** The replicas whose log fails in this change. They are not elected. */
     private final Set<Integer> offline = new LinkedHashSet<>();
+
+    /** The replicas whose log was lost, failed or damaged, and that have not been in the ISR since. An unclean election takes them last. */
     private final Set<Integer> emptied;
+
     private List<Integer> replicas;
     private List<Integer> adding;
     private List<Integer> removing;
     private List<Integer> isr;
     private int leader;
     private int lastKnownLeader;
+
+    /** The partition's own replication factor; 0 if it has its topic's. */
     private int copies;
+
     private Optional<Mover> mover;
     private boolean pinned;
     private boolean elrCleared;
     private boolean preferred;
     private boolean unclean;
+
+    /** If present, only these replicas may be elected. */
     private Optional<List<Integer>> leaders = Optional.empty();
+
+    /** Whether the leader epoch rises even if the leader stays. */
     private boolean endsEpoch;
+
+    /** Whether an operator has asked for an unclean election. It waits for no report, and considers replicas that are still being added. */
     private boolean asked;
+
+    /** Whether this change has elected a leader uncleanly, which empties the ELR. */
     private boolean forced;
+
+    /** The broker that {@link #servesAgain} has named, or {@link PartitionImage#NO_LEADER}. */
     private int returned = PartitionImage.NO_LEADER;
 
     /**
      * A draft without a cause yet.
      *
-     * @param brokers the brokers as they are after whatever happened to them
+     * @param brokers the states of the brokers after the cause, such as a fencing
      */
     public PartitionDraft(Uuid topicId, PartitionImage before, PartitionRules rules, BrokerStates brokers) {
         this.topicId = topicId;
@@ -74,18 +94,18 @@ public final class PartitionDraft {
         pinned = before.pinned();
     }
 
-    /** Which partition it is. */
+    /** The topic id and number of the partition. */
     public TopicPlace place() {
         return new TopicPlace(topicId, before.partition());
     }
 
-    /** The leader says who is in sync. */
+    /** Sets the ISR that the leader proposes. */
     public PartitionDraft inSync(List<Integer> ids) {
         isr = List.copyOf(ids);
         return this;
     }
 
-    /** The partition is assigned to these brokers, on the way to a target or not. */
+    /** Sets the assigned replicas. {@code toAdd} and {@code toRemove} are those among them that a reassignment adds and removes. */
     public PartitionDraft assigned(List<Integer> all, List<Integer> toAdd, List<Integer> toRemove) {
         replicas = List.copyOf(all);
         adding = List.copyOf(toAdd);
@@ -93,34 +113,34 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** An operator gives the partition another number of replicas. Where older nodes would not read that, its topic gets it. */
+    /** Sets the partition's own replication factor. If the cluster's level cannot store one, the caller changes the topic's instead. */
     public PartitionDraft meantToHave(int replicasOfItsOwn) {
         copies = brokers.read(Capability.REPLICA_DETAILS) ? replicasOfItsOwn : 0;
         return this;
     }
 
-    /** Names who begins the reassignment, where all nodes read that. */
+    /** Records the mover of the reassignment, if the cluster's level can store it. */
     public PartitionDraft movedBy(Mover who) {
         mover = Optional.of(who).filter(unused -> brokers.read(Capability.BALANCER));
         return this;
     }
 
-    /** An operator places the partition, or hands it back to the balancer. Older nodes would not read that. */
+    /** Pins the partition because an operator places it, or hands it back to the balancer. A cluster below level 3 stores no pin. */
     public PartitionDraft pinned(boolean byOperator) {
         pinned = byOperator && brokers.read(Capability.BALANCER);
         return this;
     }
 
-    /** A broker may hold less than it did: it is neither in sync nor eligible (safety rule M8). */
+    /** This broker's replica may have lost committed records, as after a crash. It leaves the ISR and the ELR (safety rule M8). */
     public PartitionDraft mayLackRecords(int id) {
         lackingRecords.add(id);
         return this;
     }
 
     /**
-     * A broker comes back without its log (safety rule R9). It does not lead because it was the last one to: it would cut the other
-     * copies, or hand out its offsets again. An operator says who leads. Until it is in sync again, it is the last that an
-     * unclean election takes.
+     * A broker returns without its log (safety rule R9). It is no longer the last known leader: as leader it would make the other replicas
+     * truncate, or assign its offsets a second time. If it was, only an unclean election gives the partition a leader. Until the replica is
+     * in the ISR again, an unclean election takes it last.
      */
     public PartitionDraft returnedWithoutLog(int id) {
         if (lastKnownLeader == id) {
@@ -131,8 +151,8 @@ public final class PartitionDraft {
     }
 
     /**
-     * A broker comes back with its log. If that is the only replica and was lost before, it may lead again: a node does not create
-     * a lost log while the partition has no leader, so this is the original.
+     * A broker returns with its log. If that log is the partition's only replica and was lost before, the broker becomes the last known
+     * leader again. The log must be the original, because a node does not recreate a lost log while the partition has no leader.
      */
     public PartitionDraft returnedWithLog(int id) {
         if (lastKnownLeader == PartitionImage.NO_LEADER && replicas.equals(List.of(id))) {
@@ -143,12 +163,14 @@ public final class PartitionDraft {
     }
 
     /**
-     * A broker comes back with a log that was missing when it was started before: its copy is there again. Where the last leader is
-     * not known because it came without its log, that was this one: it stands first for whoever asks for an unclean election.
+     * A broker returns with a log that was missing at its previous start. The replica no longer counts as emptied, but may lack records.
+     *
+     * <p>If the partition has no last known leader, this broker is taken to have lost that role when it came without its log. It becomes
+     * the first replica, so that an unclean election prefers it.
      */
     public PartitionDraft foundLostLog(int id) {
         if (lastKnownLeader == id && replicas.size() > 1) {
-            // It led last with another log, so this one is older than what the others copied.
+            // The broker led last with another log, so the log that it has found is older than the followers' logs.
             return returnedWithoutLog(id);
         }
         emptied.remove(id);
@@ -161,7 +183,7 @@ public final class PartitionDraft {
         return mayLackRecords(id);
     }
 
-    /** Brokers that are not there hold nothing of a partition that is new. */
+    /** The partition is new. Its replicas on inactive brokers have no log yet, so they count as emptied and leave the ISR and the ELR. */
     public PartitionDraft createdWithoutInactive() {
         replicas.stream().filter(id -> !brokers.isActive(id)).forEach(id -> {
             lackingRecords.add(id);
@@ -170,7 +192,7 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** A replica cannot be read where it is: it may not lead until its broker reopens the log or restarts. */
+    /** This broker's log has failed. The replica may not lead until the broker reopens the log or restarts. */
     public PartitionDraft offline(int id) {
         offline.add(id);
         emptied.add(id);
@@ -184,8 +206,8 @@ public final class PartitionDraft {
     }
 
     /**
-     * A damaged replica shall be copied again (safety rule R11). It cuts its log before its first fetch in the new leader epoch, which
-     * voids every proposal to take it back into the ISR.
+     * A damaged replica shall be copied again (safety rule R11). It leaves the ISR, and truncates its log before its first fetch in a new
+     * leader epoch. That new epoch voids every pending proposal to take the replica back into the ISR.
      */
     public PartitionDraft mustCopyAgain(int id) {
         endsEpoch = true;
@@ -193,7 +215,7 @@ public final class PartitionDraft {
         return mayLackRecords(id);
     }
 
-    /** A broker serves again. The last leader may read what it could not read before. */
+    /** A broker is unfenced, or has reopened a failed log. If it is the last known leader, its log no longer counts as failed. */
     public PartitionDraft servesAgain(int id) {
         returned = id;
         if (id == lastKnownLeader) {
@@ -202,19 +224,25 @@ public final class PartitionDraft {
         return this;
     }
 
-    /** min.insync.replicas was changed: who was eligible under the old number need not be (safety rule R2). */
+    /**
+     * Empties the ELR after a change of min.insync.replicas, because the high watermark may now advance without its members
+     * (safety rule R2). A partition that stays without a leader keeps its ELR.
+     */
     public PartitionDraft clearElr() {
         elrCleared = true;
         return this;
     }
 
-    /** The first assigned replica shall lead if it can. */
+    /** The preferred replica shall lead if it is in the ISR and active. */
     public PartitionDraft preferFirst() {
         preferred = true;
         return this;
     }
 
-    /** The same, unless it is damaged, or its broker has been stalled lately or lacks the store (safety rules R11, M11, T16). */
+    /**
+     * The preferred replica shall lead, with three exceptions (safety rules R11, M11, T16). Its log is damaged, its broker is stalled or
+     * still resting after a stall, or its broker cannot use tiered storage while the current leader can.
+     */
     public PartitionDraft preferFirstIfRested() {
         TiersImage tiers = brokers.image().tiers();
         int first = replicas.get(0);
@@ -233,8 +261,9 @@ public final class PartitionDraft {
     }
 
     /**
-     * The leader cannot begin to serve without the store, and so no follower can get in sync. If another replica can use the store,
-     * the logs are compared again (safety rule T16).
+     * The leader cannot begin to serve because it cannot use the store, so no follower can catch up (safety rule T16). Nothing changes
+     * unless another replica can use the store. Then such a replica of the ISR takes over. If the leader is alone in the ISR and the ELR is
+     * empty, it leaves the ISR, so that an election compares the logs again.
      */
     public PartitionDraft leaderNeedsStore() {
         TiersImage tiers = brokers.image().tiers();
@@ -245,15 +274,15 @@ public final class PartitionDraft {
     }
 
     /**
-     * A replica that is well takes the leadership from a stalled one (safety rule M11). Stalled replicas leave the ISR only if the rest has
-     * min.insync.replicas. Otherwise they stay as followers, because a slow disk may still keep up.
+     * Moves the leadership from a stalled replica to one that is not stalled (safety rule M11). Stalled replicas leave the ISR only if
+     * min.insync.replicas others remain. Otherwise they stay as followers, because a slow disk may still keep up.
      */
     public PartitionDraft withoutStalled() {
         StallBook stalls = rules.stalls();
         List<Integer> serving = isr.stream()
                 .filter(id -> brokers.isActive(id) && !stalls.isStalled(id, place()) && !stalls.givesWayOverLink(id))
                 .toList();
-        // A broker names only some of its stalled replicas at a time.
+        // Prefer brokers without any stall: a report names only some of a broker's stalled replicas at a time.
         List<Integer> well = serving.stream().anyMatch(stalls::isWell)
                 ? serving.stream().filter(stalls::isWell).toList()
                 : serving;
@@ -277,7 +306,7 @@ public final class PartitionDraft {
         return PartitionImage.minInSync(rules.minInSync(), replicas.size() - adding.size());
     }
 
-    /** An operator accepts that records are lost. */
+    /** An operator asks for an unclean election, and accepts that records may be lost. */
     public PartitionDraft uncleanly() {
         unclean = true;
         asked = true;
@@ -304,8 +333,9 @@ public final class PartitionDraft {
     }
 
     /**
-     * Where older nodes would not read whose copy was lost, the order of the replicas says it, as soon as one more failure can
-     * lead to an unclean election. The preferred leader is another one then.
+     * Moves the emptied replicas to the end of the replica list, so that an unclean election takes them last. This is for level 1, which
+     * cannot store {@link #emptied}. The order changes only when one more failure could lead to an unclean election, because it may also
+     * change the preferred leader.
      */
     private void rememberByOrder() {
         if (isr.size() < 2 && !emptied.isEmpty()) {
@@ -330,7 +360,7 @@ public final class PartitionDraft {
                     : List.of(leader);
             forced |= ground == Ground.UNCLEAN;
         } else {
-            // A leader that is about to leave leads on while nobody can follow it.
+            // A leader in controlled shutdown keeps leading while no other replica can take over.
             leader = leaderCanStay ? leader : PartitionImage.NO_LEADER;
             isr = leaderCanStay ? List.of(leader) : List.of();
         }
@@ -342,13 +372,13 @@ public final class PartitionDraft {
         return stored.hasRecords() && !tiers.serves(id) && !log.reaches(stored.end(), stored.lastEpoch());
     }
 
-    /** An operator's election does not wait for reports. */
+    /** The reported logs for the election. An operator's election does not wait for missing reports. */
     private LogComparison logs() {
         LogComparison known = rules.logs().of(place(), before, brokers);
         return asked ? known.atOnce() : known;
     }
 
-    /** Who led before there was no leader; while there was one until now, it may yet be missing. */
+    /** The last known leader for the election. There is none in the change in which the partition loses its leader. */
     private int formerLeader() {
         return before.hasLeader() ? PartitionImage.NO_LEADER : lastKnownLeader;
     }
@@ -367,8 +397,8 @@ public final class PartitionDraft {
     }
 
     /**
-     * Whether the last leader has said that it cannot read its log, and has not reported the log since. Level 1 does not store that. There it
-     * shows in that the last leader lives, and yet the last look at the partition elected nobody.
+     * Whether this broker is the last known leader, has reported its log as failed, and has not reported a usable log since. Level 1 does
+     * not store the failure. There it is inferred: the broker is alive and the ELR is empty, yet the last election chose no leader.
      */
     private boolean isStillOffline(int id) {
         boolean wasLast = !before.hasLeader() && before.lastKnownLeader() == id;
@@ -379,10 +409,10 @@ public final class PartitionDraft {
     }
 
     /**
-     * A reassignment is complete when what it adds is in sync; before it takes a replica away, all that stay must be, so that
-     * nothing committed stands on less than it is meant to.
+     * Completes the reassignment if all added replicas are in the ISR. If it removes replicas, all that stay must be in the ISR too.
+     * Otherwise committed records would be left on fewer replicas than intended.
      *
-     * @return whether it is complete now: the leader may have been taken away
+     * @return whether the reassignment was completed now. It may have removed the leader, so another election must follow
      */
     private boolean completeReassignment() {
         List<Integer> target = new ArrayList<>(replicas);
@@ -400,8 +430,8 @@ public final class PartitionDraft {
     }
 
     /**
-     * Who is not in sync but holds everything committed (KIP-966): whoever was in sync or eligible before, as long as so few
-     * are in sync that the high watermark stands (safety rule R2).
+     * The next ELR (KIP-966): the earlier members of the ISR and the ELR that are outside the new ISR and have lost no records. It is empty
+     * unless the ISR is below min.insync.replicas, because only then does the high watermark stand still (safety rule R2).
      */
     private List<Integer> elr() {
         boolean nobodyRelied = forced || (elrCleared && leader != PartitionImage.NO_LEADER);

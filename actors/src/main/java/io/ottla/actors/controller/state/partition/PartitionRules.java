@@ -10,9 +10,9 @@ import java.util.function.Function;
  * The topic settings that govern partition leadership.
  *
  * @param minInSync min.insync.replicas as configured; {@link io.ottla.actors.metadata.PartitionImage#minInSync} clamps it
- * @param unclean whether a replica that misses records may lead when nobody else is left
+ * @param unclean whether a replica that may lack committed records is elected when there is no other candidate
  * @param logs what elections know of the replicas' logs
- * @param stalls what they know of the brokers that cannot serve
+ * @param stalls what elections know of stalled brokers and damaged replicas
  */
 public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs, StallBook stalls) {
     static final String MIN_IN_SYNC = "min.insync.replicas";
@@ -28,7 +28,7 @@ public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs, 
         this(minInSync, unclean, ReportedLogs.NONE, StallBook.NONE);
     }
 
-    /** The rules of a topic: its own values over those of the cluster over this node's. */
+    /** The rules of a topic. Its own settings override the cluster's dynamic ones, which override the values of this object. */
     public PartitionRules of(MetadataImage image, String topic) {
         Map<String, String> own = image.config(ConfigResource.topic(topic));
         Map<String, String> cluster = image.config(ALL_BROKERS);

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Changes of many partitions for one cause: one event, so that the cause and all that follows from it is one write. */
+/** Applies one cause to many partitions. The result is one event, so that the cause and all its effects are one write. */
 public final class PartitionSweep {
     private final MetadataImage image;
     private final PartitionRules defaults;
 
-    /** Over the partitions of this image, whose brokers are as they are after the cause. */
+    /** A sweep over the partitions of this image. The image must already show the cause's effect on the brokers. */
     public PartitionSweep(MetadataImage image, PartitionRules defaults) {
         this.image = image;
         this.defaults = defaults;
@@ -28,7 +28,7 @@ public final class PartitionSweep {
         return of(image.topics().all(), matching, cause);
     }
 
-    /** The same for the partitions of these topics alone. */
+    /** The event that changes the matching partitions of these topics; none if nothing changes. */
     public List<MetadataEvent> of(
             Collection<TopicImage> topics, Predicate<PartitionImage> matching, UnaryOperator<PartitionDraft> cause) {
         BrokerStates brokers = new BrokerStates(image);
@@ -46,7 +46,7 @@ public final class PartitionSweep {
         return event(changes);
     }
 
-    /** The same for these partitions alone. */
+    /** The event that changes these partitions; none if nothing changes. Unknown partitions are skipped. */
     public List<MetadataEvent> at(Collection<TopicPlace> places, UnaryOperator<PartitionDraft> cause) {
         BrokerStates brokers = new BrokerStates(image);
         List<PartitionChange> changes = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class PartitionSweep {
         return event(changes);
     }
 
-    /** One event for these changes; none for none. */
+    /** One event with all these changes; no event if there are no changes. */
     public static List<MetadataEvent> event(List<PartitionChange> changes) {
         return changes.isEmpty() ? List.of() : List.of(new PartitionsChanged(List.copyOf(changes)));
     }

@@ -21,12 +21,15 @@ import org.apache.kafka.common.Uuid;
  * controller asks again. Owned by one {@code ControllerDecisions}.
  */
 public final class ReportedLogs {
-    /** For rules without a controller that asks: no election waits. */
+    /** An instance for rules that no controller feeds with reports. No election waits with it. */
     static final ReportedLogs NONE = new ReportedLogs(false);
 
     private static final int NO_WAIT = -1;
 
-    /** A node that finds a log shortened restarts once, and the power may fail again. */
+    /**
+     * How many processes of one node an election lets try to open the log. A node restarts once when it finds a log shortened, and the
+     * power may fail again.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
     private final boolean asks;
@@ -42,10 +45,10 @@ public final class ReportedLogs {
         final int leaderEpoch;
         final Map<Integer, Report> byBroker = new HashMap<>();
 
-        /** The processes of each node that the election has let open the log, since one last did. */
+        /** For each node, the processes that the election has let try to open the log since the node last reported a usable one. */
         final Map<Integer, Set<UUID>> attempts = new HashMap<>();
 
-        /** The state of the partition in which the wait began. Another state, such as an emptied ELR, begins it anew. */
+        /** The partition epoch in which the wait began. Any change of the partition, such as an emptied ELR, restarts the wait. */
         int waitsInEpoch = NO_WAIT;
 
         long waitsSinceMs;
@@ -63,7 +66,7 @@ public final class ReportedLogs {
             overdue = nowMs - waitsSinceMs >= waitMs;
         }
 
-        /** Notes an attempt of this replica's node, if it is there and has yet to open the log. Returns whether the election lets it try. */
+        /** Whether this broker is opening the log and has attempts left. Each new process of the broker uses one attempt. */
         boolean letOpen(BrokerImage broker, Set<UUID> starting) {
             Report report = byBroker.get(broker.id());
             boolean opening = broker.fenced()
@@ -80,7 +83,10 @@ public final class ReportedLogs {
             return processes.contains(broker.incarnation());
         }
 
-        /** An eligible replica that returns from a crash has its time from then on. */
+        /**
+         * Whether the election still waits for this replica. The wait for the last known leader and for the ELR never expires. A member of
+         * the ELR that returns from a crash leaves the ELR; that changes the partition epoch and restarts the wait.
+         */
         boolean waitsFor(int id, PartitionImage partition) {
             return !overdue
                     || waitsInEpoch != partition.partitionEpoch()
@@ -103,7 +109,7 @@ public final class ReportedLogs {
         return !partition.hasLeader() && partition.replicas().size() > 1;
     }
 
-    /** A process has said which level it reads. */
+    /** Records the highest level of {@code ottla.version} that a process can read. */
     public void reads(UUID incarnation, int level) {
         reads.put(incarnation, level);
     }
@@ -136,16 +142,16 @@ public final class ReportedLogs {
                 || !before.incarnation().equals(report.incarnation())
                 || before.history().isPresent() != report.history().isPresent();
         if (returned && broker == partition.lastKnownLeader()) {
-            // The others get their time from the return of the last known leader on.
+            // The wait for the other replicas restarts when the last known leader returns.
             reports.waitsInEpoch = NO_WAIT;
         }
     }
 
     /**
-     * Forgets what is outdated, and ends the waits that have lasted {@code waitMs}. The next report then elects. That time is for absent
-     * nodes, so it does not run while a replica is opening its log.
+     * Drops outdated reports, and ends the waits that have lasted {@code waitMs}. The next report then triggers the election. The wait is
+     * meant for absent nodes, so it restarts while a replica is opening its log, unless the topic accepts loss.
      *
-     * @param acceptsLoss whether the topic with this id prefers a leader to complete records
+     * @param acceptsLoss whether the topic with this id allows unclean elections
      */
     public void tend(MetadataImage image, Controller.Tend tend, long waitMs, Predicate<Uuid> acceptsLoss) {
         reads.putAll(tend.reads());
@@ -171,8 +177,9 @@ public final class ReportedLogs {
     }
 
     /**
-     * Whether elections wait for reports. They do not beside an older process: it cannot report, and as controller it would take a last
-     * known leader that waits for one that is offline. At level 1 every controller would, so there each live process must be known.
+     * Whether elections wait for reports. They do not while a process of an older version is registered. Such a process cannot report. As
+     * controller, it would also mistake a last known leader that waits for reports for one whose log has failed. At level 1 every
+     * controller would make that mistake, so there the version of each unfenced process must be known.
      */
     public boolean areAwaited(BrokerStates brokers) {
         return brokers.read(Capability.LOG_REPORTS)

@@ -14,12 +14,12 @@ import java.util.function.IntFunction;
  * journaled: a new controller learns it from the next heartbeats.
  */
 public final class StallBook {
-    /** A book that is never told anything. */
+    /** A book that stays empty, for rules that know of no stall. */
     static final StallBook NONE = new StallBook();
 
     private static final long LONGEST_REST_MS = 600_000;
 
-    /** A broker that has been well for so long after its rest begins with the shortest one again. */
+    /** After this time without a stall since the end of its rest, a broker's next rest is the shortest one again. */
     private static final long CALM_MS = 1_800_000;
 
     private static final String PORT = "its Kafka connections to other brokers stand still";
@@ -33,18 +33,25 @@ public final class StallBook {
     private Map<Integer, Set<TopicPlace>> damaged = Map.of();
     private long nowMs;
 
-    /** {@code replicas} keeps those that were named earlier in this stall: a broker names only the ones that are in an ISR. */
+    /**
+     * One broker's stall.
+     *
+     * @param whole whether all replicas of the broker are stalled
+     * @param replicas all replicas that the broker has named during this stall. They accumulate, because it names only those still in an
+     *     ISR
+     */
     private record Stall(String why, boolean whole, Set<TopicPlace> replicas) {}
 
     private record Rest(long lengthMs, long untilMs) {}
 
     /**
-     * Takes the newest reports in. If most brokers are stalled together, none counts as stalled: they share a cause, and no move helps.
+     * Replaces the stalls by those of the newest reports. If most brokers are stalled together, none counts as stalled: they share a cause,
+     * and no move helps.
      *
      * @param active the brokers that may lead
-     * @param reports of those among them that have named a stall
-     * @param followers the brokers that are in sync with a partition that this one leads
-     * @param stallMs the first rest is twice as long
+     * @param reports the reports of the active brokers that have named a stall
+     * @param followers for a broker, the in-sync followers of its partitions
+     * @param stallMs how long something must stand still to be a stall; a broker's first rest is twice as long
      */
     public void observe(
             Set<Integer> active,
@@ -61,10 +68,11 @@ public final class StallBook {
         });
         links.observe(active, reports, now);
         links.cutOff().forEach(broker -> found.put(broker, new Stall(PORT, true, new HashSet<>())));
-        // A second broker that misses the same port says so within this time, and that shows the sick end.
+        // Wait a third of stallMs. If a second broker cannot reach the same port, it reports that within this time,
+        // which shows the faulty end.
         links.oneEndOfEach(now - stallMs / 3, found.keySet(), followers)
                 .forEach(broker -> found.put(broker, new Stall(LINK, false, new HashSet<>())));
-        // A broker with well directories counts as half a stalled one.
+        // Ignore the stalls if most brokers have one. A broker counts half if only some of its directories are stalled.
         if (found.values().stream()
                         .mapToInt(stall -> stall.why().equals(DISK) && !stall.whole() ? 1 : 2)
                         .sum()
@@ -84,7 +92,7 @@ public final class StallBook {
         return new Stall(DISK, report.disks() == StallReport.Disks.ALL, replicas);
     }
 
-    /** The rest counts from the last moment of a stall, and doubles with each new one. */
+    /** Sets when a stalled broker may lead again. The rest counts from the last moment of the stall, and doubles with each new stall. */
     private void rest(int broker, long stallMs) {
         Rest before = rests.get(broker);
         long lastMs = before == null ? 0 : before.lengthMs();
@@ -105,7 +113,7 @@ public final class StallBook {
         return !stalled.containsKey(broker);
     }
 
-    /** Whether this broker has a broken link to that one, and gives its leaderships away for it. */
+    /** Whether {@code broker} gives up its leaderships because of a broken link, and its link to {@code other} is broken. */
     boolean givesWayTo(int broker, int other) {
         return givesWayOverLink(broker) && links.othersOf(broker).contains(other);
     }
@@ -122,7 +130,7 @@ public final class StallBook {
         return stall != null && (stall.whole() || stall.replicas().contains(partition));
     }
 
-    /** Takes in which replicas of each broker are damaged now (safety rule R11). */
+    /** Records which replicas of each broker are damaged now (safety rule R11). */
     public void observeDamage(Map<Integer, Set<TopicPlace>> byBroker) {
         damaged = byBroker;
     }

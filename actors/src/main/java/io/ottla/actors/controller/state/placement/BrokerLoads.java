@@ -24,7 +24,7 @@ public final class BrokerLoads {
         disks = reported;
     }
 
-    /** Counts the replicas of this image, unless it was counted last. */
+    /** Counts the replicas of this image, unless the counts are already those of this image. */
     public BrokerLoads count(MetadataImage image) {
         if (image.sequenceNr() != countedAt) {
             countedAt = image.sequenceNr();
@@ -37,7 +37,7 @@ public final class BrokerLoads {
         return this;
     }
 
-    /** A partition was placed on these brokers. */
+    /** Counts a new partition on these brokers. */
     public void placed(List<Integer> brokers) {
         add(brokers);
         countedAt = -1;
@@ -52,7 +52,7 @@ public final class BrokerLoads {
         return replicas.getOrDefault(broker, 0);
     }
 
-    /** In how many partitions the broker is the first. */
+    /** The number of partitions whose preferred leader is this broker. */
     int leaders(int broker) {
         return leaders.getOrDefault(broker, 0);
     }

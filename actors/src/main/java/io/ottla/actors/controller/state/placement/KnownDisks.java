@@ -26,7 +26,7 @@ public record KnownDisks(Map<Integer, List<Directory>> byBroker) implements Cont
      */
     public record Directory(String path, boolean cordonedAtStart, boolean full, boolean holdsJournal) {}
 
-    /** What these reports say. Brokers without one keep what is known of them. */
+    /** A copy that is updated with these reports. A registered broker without a report keeps its known directories. */
     public KnownDisks with(Collection<LoadReport> reports, Set<Integer> registered, int highPercent) {
         Map<Integer, List<Directory>> next = new HashMap<>(byBroker);
         for (LoadReport report : reports) {

@@ -12,21 +12,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Places the replicas of new partitions: leaders round-robin, replicas on distinct brokers and, where possible, racks.
- * Rack spread outranks liveness: a replica on a fenced broker is created when it returns, but a misplaced one would
- * stay.
+ * Places the replicas of new partitions: leaders round-robin, replicas on distinct brokers and, where possible, racks. Rack spread outranks
+ * liveness: a replica on a fenced broker is created when the broker returns, but a misplaced replica would stay.
  *
- * <p>With every round the followers of a leader are others, so that the leaderships of a broker that fails are spread over
- * all that are left.
+ * <p>Each round of the ring gives a leader different followers. So the leaderships of a failed broker spread over all other brokers.
  */
 public final class Placement {
     private final List<Integer> ring;
     private final List<Integer> asleep;
     private final Map<Integer, String> racks = new HashMap<>();
 
-    /** Where a broker stands. */
+    /** A broker and its rack. */
     public record Site(int brokerId, Optional<String> rack) {
-        /** A broker that does not tell its rack shares one with nobody. */
+        /** The rack, or a name of the broker's own if it has no rack. */
         public String failureDomain() {
             return rack.orElse("\0" + brokerId);
         }
@@ -40,8 +38,8 @@ public final class Placement {
     /**
      * A placement over these brokers.
      *
-     * @param awake those that can lead; there must be at least one
-     * @param asleep those that can hold a copy when they are back
+     * @param awake the brokers that can lead; there must be at least one
+     * @param asleep the brokers that cannot lead now, but can hold a replica when they return
      */
     public Placement(List<Site> awake, List<Site> asleep) {
         List<Site> all = Stream.concat(awake.stream(), asleep.stream()).toList();
@@ -72,9 +70,10 @@ public final class Placement {
     }
 
     /**
-     * The start at which the partitions beyond whole rounds of the ring go to the brokers with the fewest replicas, then the fewest leaders.
+     * Chooses the {@code start} for {@link #place}. Whole rounds of the ring do not depend on it. The start is chosen so that the remaining
+     * partitions go to the brokers with the fewest replicas, then the fewest leaders.
      *
-     * @param drawn decides between equal starts; any number
+     * @param drawn a random number that decides between equally good starts
      */
     public int emptiestStart(int count, int replicationFactor, int drawn, BrokerLoads loads) {
         int size = ring.size();
@@ -115,7 +114,7 @@ public final class Placement {
         return spreadOverRacks(order, replicationFactor);
     }
 
-    /** The first of the order, each in a rack that the ones before it are not in; when all racks are taken, anew. */
+    /** Picks brokers in this order, and skips those whose rack is taken. When all racks are taken, each becomes free again. */
     private List<Integer> spreadOverRacks(List<Integer> order, int replicationFactor) {
         List<Integer> left = new ArrayList<>(order);
         List<Integer> chosen = new ArrayList<>(replicationFactor);
@@ -135,7 +134,7 @@ public final class Placement {
         return racks.getOrDefault(id, "");
     }
 
-    /** Neighbours on the ring are in different racks while racks last, so that a rack that fails takes few neighbours. */
+    /** Orders the brokers so that neighbours are in different racks where possible. A failed rack then takes few neighbours on the ring. */
     private static List<Integer> alternateRacks(List<Site> sites) {
         Map<String, List<Integer>> byRack = new LinkedHashMap<>();
         sites.stream()

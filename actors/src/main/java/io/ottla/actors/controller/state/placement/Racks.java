@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Decides where a broker without a rack stands. */
+/** Decides which rack is assumed for a broker that has none. */
 public final class Racks {
     private Racks() {}
 
     /**
-     * The rack that such brokers count to: the largest one. As a rack of its own, each would get a replica of every partition. Empty if no
-     * broker has a rack, and then none shares one.
+     * The rack assumed for brokers without one: the largest. If each counted as a rack of its own, it would get a replica of every
+     * partition. Empty if no broker has a rack; then no two brokers share one.
      */
     public static Optional<String> assumed(Collection<Optional<String>> racks) {
         Map<String, Integer> sizes = new TreeMap<>();

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Gives leaderships back to the preferred replicas that are in sync again (auto.leader.rebalance.enable). */
 public final class LeaderBalance {
-    /** As many partitions change their leader at once; the next round takes the others. */
+    /** The most partitions that change their leader in one round; the next round takes the others. */
     static final int MAX_AT_ONCE = 1_000;
 
     private final PartitionRules defaults;

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 
 /** Takes the leaderships of tiered partitions from brokers that cannot use the store, if a replica in sync can (safety rule T16). */
 final class StoreHandOver {
-    /** When the store fails or returns for all, each broker has reported that within this time. */
+    /**
+     * How long the set of brokers without the store must be unchanged before leaderships move. If the store fails or returns for all
+     * brokers, each of them reports that within this time.
+     */
     private static final long SETTLE_MS = 60_000;
 
     private Set<Integer> lacking = Set.of();

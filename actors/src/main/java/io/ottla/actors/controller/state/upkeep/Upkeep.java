@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The controller's periodic work that moves no replica. It keeps only when it last ran, so a new controller resumes the work. */
+/** The controller's periodic work that moves no replica. It derives the work from the metadata, so a new controller resumes it. */
 public final class Upkeep {
     private final UpkeepSettings settings;
     private final PartitionRules defaults;
@@ -25,7 +25,7 @@ public final class Upkeep {
     }
 
     /**
-     * What is to be done now.
+     * The events of the work that is due now.
      *
      * @param nowMs a clock that never goes back
      */
@@ -39,8 +39,8 @@ public final class Upkeep {
     }
 
     /**
-     * While a partition has eligible replicas its high watermark stands. If so few need to be in sync now that it could
-     * go on (another node is the controller, with another default), they are forgotten.
+     * Clears the ELR of partitions whose ISR has min.insync.replicas. An ELR is valid only while the high watermark cannot advance. The
+     * minimum can fall without an event, when a node with a lower default becomes the controller.
      */
     private List<MetadataEvent> settleEligible(MetadataImage image) {
         if (image.hasPlacementOf(settled)) {
