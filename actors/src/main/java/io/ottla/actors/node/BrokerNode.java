@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The broker of one node: joins the cluster, reaches its controller and has its share of the partitions.
+ * The broker of one node. It joins the cluster, connects to the controller and hosts the replicas assigned to it.
  *
  * @param <C> its coordinators
  */
@@ -91,14 +91,14 @@ public final class BrokerNode<C extends Coordination> {
     /**
      * Starts the broker on this actor system and returns at once.
      *
-     * @param vitals ends the actor system when a part of the broker has ended
+     * @param vitals terminates the actor system when a vital actor stops
      * @param identity who the node is
      * @param started the settings it was started with
      * @param disks its open log directories; the caller closes them after {@link #stop}
      * @param membership the node's membership, which has admitted it
      * @param outbound makes its streams to other nodes
      * @param coordination makes its coordinators
-     * @param tiers makes its way to tiered storage
+     * @param tiers makes its access to tiered storage
      */
     public static <C extends Coordination> BrokerNode<C> start(
             ActorSystem<?> system,
@@ -193,7 +193,7 @@ public final class BrokerNode<C extends Coordination> {
                 services, coordinators, actor, keepers, serving, stallDetector, contact, vitals, system);
     }
 
-    /** Tells the membership where the brokers are, and whom to tell when one looks gone. */
+    /** Gives the membership the brokers' addresses, and a callback that reports a suspected broker to the controller. */
     private static void serve(
             Membership membership,
             NodeIdentity identity,
@@ -244,7 +244,7 @@ public final class BrokerNode<C extends Coordination> {
                 VitalActor.LOG_CLEANER);
     }
 
-    /** Starts the node's actor, and beside it those that the controller sends to, before it asks for anything. */
+    /** Starts the node's actor and the actors that receive the controller's messages. Only then does the node register. */
     private static ActorRef<NodeActor.Command> node(
             ActorSystem<?> system,
             NodeIdentity identity,
@@ -276,7 +276,7 @@ public final class BrokerNode<C extends Coordination> {
         return node;
     }
 
-    /** Asks every node: those that are no voters count as observers. */
+    /** Describes the metadata quorum by asking every node. Nodes that are not voters count as observers. */
     private static CompletionStage<QuorumDescription> described(QuorumJournal journal, MetadataCache metadata) {
         journal.peers(metadata.image().nodes().values().stream()
                 .map(BrokerImage::control)
@@ -288,7 +288,7 @@ public final class BrokerNode<C extends Coordination> {
                 .collect(Collectors.toSet()));
     }
 
-    /** What the front doors of the node work with. */
+    /** The services that the node's request handlers use. */
     public NodeServices services() {
         return services;
     }
@@ -303,7 +303,7 @@ public final class BrokerNode<C extends Coordination> {
         return serving;
     }
 
-    /** Whether the node may serve: it asks the controller first when it has stood still. */
+    /** The detector that holds requests back after a pause of the process, until the controller has been asked. */
     public StallDetector stallDetector() {
         return stallDetector;
     }
@@ -316,7 +316,7 @@ public final class BrokerNode<C extends Coordination> {
                 .toList();
     }
 
-    /** Those of them that store no entries, as the controller has last said. */
+    /** The voters that store no journal entries, as the controller last reported. */
     public List<Integer> stuckVoters() {
         return contact.stuckVoters();
     }
@@ -326,14 +326,14 @@ public final class BrokerNode<C extends Coordination> {
         return contact.lostLeaders();
     }
 
-    /** Whether no other broker stays, as far as this node knows: all are fenced, or leave too. */
+    /** Whether every other broker is fenced or in controlled shutdown, as far as this node knows. */
     public boolean isLast() {
         return ControlledShutdown.isLast(services.metadata().image(), services.nodeId());
     }
 
     /**
-     * Closes every replica; completes with the broker epoch to remember for a clean start. Fails if the node ends otherwise
-     * before all are closed.
+     * Closes every replica, and completes with the broker epoch to record for a clean shutdown. Fails if a required actor or the actor
+     * system stops before all replicas are closed.
      */
     public CompletionStage<Long> stop() {
         CompletableFuture<Long> done = new CompletableFuture<>();
@@ -348,7 +348,7 @@ public final class BrokerNode<C extends Coordination> {
         return done;
     }
 
-    /** A voter that is gone is replaced when lost replicas are, too. */
+    /** A lost voter is replaced after the same delay as lost replicas. */
     static VoterRules voterRules(BrokerSettings settings) {
         return new VoterRules(settings.getInt("ottla.metadata.voters"), settings.getLong("ottla.self.heal.after.ms"));
     }

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param settings the settings, kept up to date by it
  * @param disks the log directories with their threads
  * @param replication how its replicas reach those on other nodes
- * @param events told what becomes of the replicas, besides the node's actor itself
- * @param topicsDeleted told the names of topics that were deleted, once the metadata is published without them
+ * @param events receives the replicas' state changes, in addition to the node's actor
+ * @param topicsDeleted receives the names of deleted topics, once the metadata is published without them
  * @param serving completed when the controller lets this node serve
  * @param clock the time by which things expire
  */

@@ -15,8 +15,8 @@ import org.apache.kafka.common.Uuid;
  * What a list of events changes for the replicas of a node.
  *
  * @param deleted the topics that are gone
- * @param touched those whose replicas, roles or tier pointers may differ
- * @param configured those with other settings of their own
+ * @param touched the topics whose replicas, roles or tier pointers may have changed
+ * @param configured the topics whose own settings have changed
  * @param configuresAll whether the settings of any topic may differ
  */
 record Changes(List<Uuid> deleted, Set<Uuid> touched, Set<String> configured, boolean configuresAll) {

@@ -24,7 +24,7 @@ final class Closing extends AbstractBehavior<NodeActor.Command> {
         this.last = last;
     }
 
-    /** Closes these replicas and runs {@code last} when they are. */
+    /** Closes all replicas, and then runs {@code last}. */
     static Behavior<NodeActor.Command> create(
             ActorContext<NodeActor.Command> context, LocalReplicas replicas, Runnable last) {
         Set<PartitionHandle> open = new HashSet<>(replicas.closeAll());

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
  * starting finds nothing, because its readiness says what it waits for.
  */
 final class ClusterWarnings implements WarningSource {
-    /** Noticing that the controller's node is gone takes one silence, and the takeover about as long. */
+    /** In units of {@code ottla.silence.ms}: one to notice that the controller's node is gone, and about one for the takeover. */
     private static final int SILENCES = 2;
 
     private final int nodeId;

@@ -10,15 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node that leaves: it has its leaderships moved to others first, so that clients find a leader at every moment. It goes when
- * nothing is left that another could lead, when there is no other, when no controller answers, or after a bound. Part of {@link
- * NodeActor}.
+ * Asks the controller to move this node's leaderships before it closes, so that clients always find a leader. The node closes when no
+ * movable leadership is left, when no other broker stays, when no controller answers, or after a time-out. Part of {@link NodeActor}.
  */
 final class ControlledShutdown {
     private static final Logger log = LoggerFactory.getLogger(ControlledShutdown.class);
     private static final long AT_MOST_MS = 10_000;
 
-    /** A controller that is silent for so long moves nothing; that a process has ended is noticed sooner than it would come back. */
+    /**
+     * The node stops waiting for a controller that is silent for this long. The cluster notices an ended process sooner than such a
+     * controller would return.
+     */
     private static final long SILENCE_MS = 3_000;
 
     private final NodeIdentity identity;
@@ -30,7 +32,7 @@ final class ControlledShutdown {
     private long heardMs;
     private long movedBy = Long.MAX_VALUE;
 
-    /** Without {@code handsOver}, the node leads nothing that another could. */
+    /** {@code handsOver} is false if the node has no leadership that another broker could take. */
     ControlledShutdown(
             NodeIdentity identity,
             ActorRef<Controller.Command> controller,
@@ -47,7 +49,7 @@ final class ControlledShutdown {
         this.order = order;
     }
 
-    /** Whether no other broker stays: all are fenced, or leave too. */
+    /** Whether every other broker is fenced or in controlled shutdown. */
     static boolean isLast(MetadataImage image, int nodeId) {
         return image.brokers().values().stream()
                 .filter(broker -> broker.id() != nodeId)
@@ -61,7 +63,7 @@ final class ControlledShutdown {
         }
     }
 
-    /** How far the controller is. */
+    /** Records the controller's progress in moving the leaderships. */
     void answered(ShutDownProgress progress, long nowMs) {
         heardMs = nowMs;
         boolean moved = progress.error() == Errors.STALE_BROKER_EPOCH
@@ -72,7 +74,7 @@ final class ControlledShutdown {
     /**
      * Whether the node may close now.
      *
-     * @param image what this node has heard: it leads what this says
+     * @param image the metadata that this node has applied, which determines what it still leads
      */
     boolean mayClose(MetadataImage image, long nowMs) {
         if (!order.keepersStopped().toCompletableFuture().isDone()) {
@@ -94,7 +96,7 @@ final class ControlledShutdown {
         return false;
     }
 
-    /** The node serves nothing any more: nobody shall be sent to it. */
+    /** Asks the controller to fence this broker, so that no client is sent to it any more. */
     void fence() {
         if (handsOver) {
             controller.tell(new Controller.FenceBroker(identity.nodeId(), identity.incarnation(), "it has shut down"));

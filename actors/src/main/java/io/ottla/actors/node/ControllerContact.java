@@ -25,7 +25,10 @@ final class ControllerContact {
     private final ClusterClock clock;
     private long epoch;
 
-    /** The epoch of the last controller that named no addressee but knew this process: an older version of this cluster. */
+    /**
+     * The epoch of the last controller whose heartbeat had no addressee but named this incarnation. Such a controller belongs to this
+     * cluster and runs an older version.
+     */
     private long olderControllerEpoch = -1;
 
     private boolean silent;
@@ -56,7 +59,10 @@ final class ControllerContact {
         return accepted;
     }
 
-    /** Whether this cluster's newest controller sent the piece to this process. An older version sends it again after its heartbeat. */
+    /**
+     * Whether this cluster's newest controller sent the part to this process. A controller of an older version names no addressee, so its
+     * parts are accepted only after its heartbeat; it resends them then.
+     */
     synchronized boolean accepts(MetadataPart part) {
         boolean meantForThis = part.to()
                 .map(to -> !cluster.isForeign(Optional.of(to.clusterId()))
@@ -90,7 +96,7 @@ final class ControllerContact {
         return heardAtMs;
     }
 
-    /** The node has lost a part that it needs: it answers no controller any more. */
+    /** Rejects all controller messages from now on, because a vital actor has stopped. */
     synchronized void silence() {
         silent = true;
     }
@@ -113,7 +119,7 @@ final class ControllerContact {
         stuckVoters = nodes;
     }
 
-    /** What the node cannot do; nothing while all is well. */
+    /** The stalled directories and unreachable leaders to report to the controller; empty if there are none. */
     Optional<StallReport> stalls() {
         return stalls;
     }
@@ -131,7 +137,7 @@ final class ControllerContact {
         lostLeaders = brokers;
     }
 
-    /** The logs with a hole. They are set before the node is {@link #ready}. */
+    /** The damaged logs. They are set before the node is {@link #ready}. */
     List<DamagedLog> damaged() {
         return damaged;
     }

@@ -32,11 +32,11 @@ import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A node's part in the cluster's controller: it runs here while this is the oldest node with a broker, and is reached from here anywhere. */
+/** Starts a node's part of the controller singleton. The controller runs on the oldest broker node, and every node reaches it by a proxy. */
 final class ControllerOfNode {
     private ControllerOfNode() {}
 
-    /** The way to the controller. Where it stops, {@code vitals} end the node, so that it runs on another. */
+    /** Returns the proxy of the controller. If the controller stops on this node, {@code vitals} ends the node, so that another takes over. */
     static ActorRef<Controller.Command> start(
             ActorSystem<?> system,
             Vitals vitals,

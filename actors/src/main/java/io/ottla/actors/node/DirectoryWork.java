@@ -32,7 +32,7 @@ final class DirectoryWork implements WarningSource {
     private final WorkWatch unclaimed = new WorkWatch();
     private final BlockingQueue<Deletion> failedDeletions = new LinkedBlockingQueue<>(MAX_FAILED_DELETIONS);
 
-    /** Files whose deletion found no room in the queue stay until the next start, and so does the warning. */
+    /** Whether a failed deletion did not fit into the retry queue. Its files and the warning then stay until the next start. */
     private boolean forgotDeletions;
 
     private final Slowness slowness = new Slowness();
@@ -48,7 +48,10 @@ final class DirectoryWork implements WarningSource {
         disk.failed(cause);
     }
 
-    /** Looks whether a call to the disk has waited for the time of a stall, or calls keep being slow. One thread. */
+    /**
+     * Returns whether the directory is stalled: a disk call has waited for {@code stallMs}, or calls keep being slow. Call from one thread
+     * only.
+     */
     boolean findStall(long elapsedMs, long stallMs) {
         Optional<DiskWatch.Waiting> longest = directory.watch().look(elapsedMs);
         Optional<Finding> slow = slowness.look(longest, elapsedMs, stallMs).map(call -> slow(call, stallMs));
@@ -64,7 +67,7 @@ final class DirectoryWork implements WarningSource {
         return stall != null;
     }
 
-    /** Whether that stall is one call that has not returned. */
+    /** Whether the directory is stalled by a call that has not returned, as opposed to slow calls. */
     boolean hangs() {
         return hangs;
     }

@@ -31,7 +31,7 @@ final class DiskOfNode implements AutoCloseable {
     /** A file system commits the fsyncs that wait at the same time together. */
     private static final int FLUSH_THREADS = 16;
 
-    /** Each takes three fsyncs, and a directory is tended about once a second. */
+    /** The most logs whose notes one {@link #tend} migrates. Each takes three fsyncs, and a directory is tended about once a second. */
     private static final int MIGRATIONS_AT_A_TIME = 10;
 
     private static final long IDLE_SECONDS = 10;
@@ -107,14 +107,14 @@ final class DiskOfNode implements AutoCloseable {
         return usedPercent > percent;
     }
 
-    /** Counts as failed from now on. Returns whether that is new. */
+    /** Marks the directory as failed. Returns false if it was marked already. */
     boolean fail() {
         boolean isNew = !failed;
         failed = true;
         return isNew;
     }
 
-    /** Has this told of what goes wrong in work that nobody waits for. */
+    /** Sets the listener for disk failures in background work. */
     void onFailure(Consumer<Throwable> listener) {
         onFailure = listener;
     }
@@ -132,7 +132,10 @@ final class DiskOfNode implements AutoCloseable {
         return reads;
     }
 
-    /** A disk that hangs is not asked again meanwhile. */
+    /**
+     * Maintains the disk reserve, and migrates the notes of a few logs. Does nothing while the last run has not ended, as on a hanging
+     * disk.
+     */
     void tend() {
         if (!failed && tending.compareAndSet(false, true)) {
             disk.execute(() -> {
@@ -146,7 +149,7 @@ final class DiskOfNode implements AutoCloseable {
         }
     }
 
-    /** Nobody waits for a deletion, so its failure is kept for a retry. */
+    /** Runs a task on a disk thread. No caller waits for a deletion, so a failed one is queued for a retry. */
     private void execute(Runnable task) {
         disk.execute(task instanceof Deletion deletion ? () -> work.delete(deletion) : task);
     }
@@ -158,7 +161,7 @@ final class DiskOfNode implements AutoCloseable {
                 : describe(directory::totalBytes);
     }
 
-    /** Describes it without the file system's reserve, so that the share in use is the one that {@code df} shows. */
+    /** Measures the disk without the file system's reserved blocks, so that the share in use is the one that {@code df} shows. */
     LogDirs.Description measure() {
         LogDirs.Description measured = describe(() -> directory.totalBytes() - directory.reservedBytes());
         usedPercent = 100.0 * (measured.totalBytes() - measured.usableBytes()) / Math.max(1, measured.totalBytes());
@@ -226,7 +229,7 @@ final class DiskOfNode implements AutoCloseable {
         return pool;
     }
 
-    /** Does something that the node can go on without. */
+    /** Runs an optional task. A storage failure is logged instead of thrown, and may fail the directory. */
     void tryTo(Runnable task) {
         try {
             task.run();
@@ -248,7 +251,7 @@ final class DiskOfNode implements AutoCloseable {
         }
     }
 
-    /** Whether its last thread has ended. */
+    /** Shuts the pool down. Returns whether its threads ended in time. */
     static boolean finish(ExecutorService pool) {
         pool.shutdown();
         try {

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The node's log directories: which replica lives where, and the threads that work on each.
  *
- * <p>Places are given by the node's actor alone; descriptions may be asked for from any thread.
+ * <p>Only the node's actor assigns replicas to directories. Any thread may ask for descriptions.
  */
 public final class Disks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Disks.class);
@@ -67,16 +67,16 @@ public final class Disks implements AutoCloseable {
     /** Where a replica lives, and on whose threads. */
     record Place(ReplicaLocation home, String dispatcher) {}
 
-    /** These directories, in the order of {@code log.dirs}. */
+    /** Manages these directories, which are in the order of {@code log.dirs}. */
     public Disks(List<LogDirectory> directories, int recoveryThreads) {
         this(directories, List.of(), recoveryThreads, directories.size(), HeldLogs.unknown());
     }
 
     /**
-     * These directories.
+     * Manages these directories, and starts their threads.
      *
-     * @param directories those that could be opened, in the order of {@code log.dirs}
-     * @param absent those that could not
+     * @param directories the directories that could be opened, in the order of {@code log.dirs}
+     * @param absent the directories that could not be opened
      * @param recoveryThreads threads of each for recovery, deletion and reads
      * @param moveThreads threads that move replicas between them
      * @param held the logs that the node has had; closed with the directories
@@ -118,7 +118,7 @@ public final class Disks implements AutoCloseable {
         return held.all().map(logs -> logs.containsKey(id)).orElse(hadLogs);
     }
 
-    /** These directories are formatted at this start. Logs in them were put there by hand, and are not old ones that return. */
+    /** Marks the directories that were formatted at this start. Logs in them were put there by hand, and are not old logs that return. */
     public void areNew(List<Path> paths) {
         paths.forEach(path -> find(path).ifPresent(disk -> newDirectories.add(disk.number())));
     }
@@ -128,12 +128,12 @@ public final class Disks implements AutoCloseable {
         return newDirectories.contains(number);
     }
 
-    /** Logs are lost. They may come back later, so those that are created from now on are marked as newer. */
+    /** Records that logs are missing. They may come back later, so logs that are created from now on are marked as newer. */
     void logsAreLost() {
         disks.forEach(disk -> disk.directory().othersAreMissing());
     }
 
-    /** The process with this broker epoch holds the logs that were found, and still answers for these missing ones. */
+    /** Starts this broker epoch's list of held logs: the logs that were found, and these missing ones, for which the node stays responsible. */
     void hold(long brokerEpoch, Set<TopicIdPartition> missing) {
         held.begin(brokerEpoch, places.keySet(), missing);
         registered.complete(brokerEpoch);
@@ -144,7 +144,7 @@ public final class Disks implements AutoCloseable {
         return registered;
     }
 
-    /** Whether this replica's log lacked flushed records when it was opened. Each opening is told once. */
+    /** Whether this replica's log lacked flushed records when it was opened. Returns true at most once for each opening. */
     boolean takeShortened(TopicIdPartition id) {
         DiskOfNode disk = places.get(id);
         return disk != null && disk.directory().takeShortened(id.topicPartition());
@@ -156,12 +156,12 @@ public final class Disks implements AutoCloseable {
         held.remove(id);
     }
 
-    /** Has it told of disks that fail while nobody waits for them. */
+    /** Sets the listener for disk failures in background work. */
     void onFailure(BiConsumer<LogDirectory, Throwable> listener) {
         disks.forEach(disk -> disk.onFailure(failure -> listener.accept(disk.directory(), failure)));
     }
 
-    /** Whether a log of this replica was found, or a place given to it since. */
+    /** Whether a log of this replica was found at the start, or a directory has been assigned to it since. */
     boolean knows(TopicIdPartition id) {
         return places.containsKey(id);
     }
@@ -182,12 +182,15 @@ public final class Disks implements AutoCloseable {
         return result;
     }
 
-    /** Whether a directory was not there at the start: what is in it is not known. */
+    /** Whether a directory was absent at the start, so that its logs are unknown. */
     boolean anyAbsent() {
         return !absent.isEmpty();
     }
 
-    /** Where this replica's log is, or where it shall be: on the directory that was wished for, else on the one with the fewest that has not failed, and is not cordoned, stalled or full. */
+    /**
+     * Returns the directory of this replica's log, and assigns one to a new replica. A {@link #prefer preferred} directory wins unless it
+     * is failed or cordoned. Otherwise the one with the fewest logs does, avoiding failed, cordoned, stalled and nearly full ones.
+     */
     Place place(TopicIdPartition id, BrokerSettings settings) {
         DiskOfNode disk = places.get(id);
         if (disk == null) {
@@ -206,7 +209,7 @@ public final class Disks implements AutoCloseable {
         return new Place(disk.home(), DISPATCHER_PREFIX + disk.number());
     }
 
-    /** Where something can live that needs no log. */
+    /** A placeholder location for a replica without a log. */
     Place anyPlace() {
         return new Place(disks.get(0).home(), DISPATCHER_PREFIX + disks.get(0).number());
     }
@@ -230,7 +233,7 @@ public final class Disks implements AutoCloseable {
                         .equals(path.toAbsolutePath().normalize()));
     }
 
-    /** A replica that is not here yet shall live in this directory. The oldest of too many preferences is forgotten. */
+    /** Remembers the preferred directory of a replica that is not here yet. When the table is full, the oldest preference is forgotten. */
     void prefer(TopicPartition partition, DiskOfNode disk) {
         preferences.remove(partition);
         if (preferences.size() >= MAX_PREFERENCES) {
@@ -250,7 +253,10 @@ public final class Disks implements AutoCloseable {
         return target.map(disk -> DISPATCHER_PREFIX + disk.number());
     }
 
-    /** Where a copy of this replica was on its way to when the node was stopped; the copy is the caller's now. */
+    /**
+     * The target directory and the partial copy of a move of this replica that the last shutdown interrupted. The caller takes over the
+     * copy.
+     */
     Optional<Map.Entry<DiskOfNode, FoundFuture>> unfinishedMove(TopicIdPartition id) {
         for (DiskOfNode disk : disks) {
             for (FoundFuture future : disk.directory().futures().found()) {
@@ -275,8 +281,8 @@ public final class Disks implements AutoCloseable {
     }
 
     /**
-     * Takes the logs out that no replica of this node claims: their topics were deleted while the node was away, or the metadata is older than they are. They
-     * are kept for a while, see {@link #deleteUnclaimedSince}.
+     * Sets aside the logs that the metadata does not assign to this node. Their topics were deleted while the node was down, or the
+     * metadata is older than the logs. They are kept for a while; see {@link #deleteUnclaimedSince}.
      */
     void setUnclaimedAside(MetadataImage image, int nodeId, long nowMs) {
         for (DiskOfNode disk : disks) {
@@ -296,7 +302,7 @@ public final class Disks implements AutoCloseable {
         }
     }
 
-    /** Of a copy whose original is here, too, nothing is kept. */
+    /** Deletes the partial copy of an unclaimed log if the original is here too. Otherwise the copy is set aside. */
     private void giveUp(FoundFuture copy, DiskOfNode disk, long nowMs) {
         boolean hasOriginal = disks.stream()
                 .flatMap(each -> each.directory().found().stream())
@@ -340,7 +346,7 @@ public final class Disks implements AutoCloseable {
                 .isPresent();
     }
 
-    /** This directory is offline until the node is started again. Returns whether that is new. */
+    /** Takes this directory offline until the node restarts. Returns false if it was offline already. */
     boolean failed(LogDirectory directory) {
         disks.stream()
                 .map(DiskOfNode::directory)
@@ -354,7 +360,7 @@ public final class Disks implements AutoCloseable {
         return disks.stream().allMatch(DiskOfNode::hasFailed);
     }
 
-    /** The directories in which a call has waited for the time of a stall. One thread looks, at intervals. */
+    /** Finds the stalled directories. Called periodically, from one thread only. */
     Set<Path> findStalled(long elapsedMs, long stallMs) {
         Set<Path> stalled = new HashSet<>();
         for (DiskOfNode disk : disks) {
@@ -390,7 +396,7 @@ public final class Disks implements AutoCloseable {
         return !absent.isEmpty() || disks.stream().anyMatch(DiskOfNode::hasFailed);
     }
 
-    /** Has the directories use the formats that the cluster's level allows. */
+    /** Switches the directories to the file formats that the cluster's feature level allows. */
     void followLevel(MetadataImage image) {
         if (image.allows(Capability.LOG_NOTES)) {
             disks.forEach(disk -> disk.directory().useLastingNames());
@@ -400,7 +406,7 @@ public final class Disks implements AutoCloseable {
         }
     }
 
-    /** Has each directory keep its reserve, and migrate the notes of a few logs. */
+    /** Makes each directory maintain its disk reserve, and migrate the notes of a few logs. */
     void tend() {
         disks.forEach(DiskOfNode::tend);
     }

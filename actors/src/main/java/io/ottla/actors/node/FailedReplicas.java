@@ -21,8 +21,8 @@ import org.apache.kafka.common.TopicIdPartition;
  */
 final class FailedReplicas {
     /**
-     * So many are told again at once, the others the next times: while there is no controller, what is told waits where clients' requests wait
-     * too.
+     * The most replicas in one round of repeated reports; the others follow in later rounds. Without a controller, reports wait in the same
+     * queue as clients' requests.
      */
     static final int AGAIN_AT_ONCE = 200;
 
@@ -34,18 +34,21 @@ final class FailedReplicas {
     private final Map<PartitionHandle, State> failed = new LinkedHashMap<>();
 
     private enum State {
-        /** It has no log that it can use. */
+        /** The replica has no usable log. */
         LOST,
-        /** It has a log again; the controller may not have heard yet that it failed. */
+        /** The log is open again, but the controller may not have learned of the failure yet. */
         BACK,
-        /** Nobody counts on it any more, as it should be. Where it was the last one, there is no leader. */
+        /**
+         * The log is open again, and the controller has removed the replica from the ISR and the ELR. If it was the last, there is no
+         * leader.
+         */
         RELEASED
     }
 
     /**
-     * None yet.
+     * Creates an empty tracker.
      *
-     * @param nobody takes answers that do not matter: what was decided shows in the metadata
+     * @param nobody discards the answers to elections, whose outcome shows in the metadata
      */
     FailedReplicas(
             NodeIdentity identity,
@@ -58,14 +61,17 @@ final class FailedReplicas {
         this.controller = controller;
     }
 
-    /** One more has failed. */
+    /** Records a failed replica, and reports it if the controller relies on it. */
     void add(PartitionHandle replica, MetadataImage image) {
         if (isHere(replica) && failed.put(replica, State.LOST) != State.LOST) {
             report(replica.id(), image).ifPresent(controller);
         }
     }
 
-    /** This one has its log open, perhaps again. Whether anybody still counts on it is seen now: soon it may be in sync again, and rightly so. */
+    /**
+     * Records that a replica's log is open. Whether the controller still relies on the replica is checked now, because it may soon rejoin
+     * the ISR legitimately.
+     */
     void opened(PartitionHandle replica, MetadataImage image) {
         if (failed.containsKey(replica)) {
             failed.put(replica, counts(replica.id(), image) ? State.BACK : State.RELEASED);
@@ -75,17 +81,17 @@ final class FailedReplicas {
         }
     }
 
-    /** Whether this one has failed and has not opened its log since. */
+    /** Whether the replica has failed and has not opened its log since. */
     boolean isOffline(PartitionHandle replica) {
         return failed.get(replica) == State.LOST;
     }
 
-    /** Whether something is left to do about this one. */
+    /** Whether the replica must still be tracked: it is on this node, and is not yet released or its partition has no leader. */
     private boolean isDue(PartitionHandle replica, MetadataImage image) {
         return isHere(replica) && (failed.get(replica) != State.RELEASED || !hasLeader(replica.id(), image));
     }
 
-    /** Takes note of what the controller has made of the failures. */
+    /** Releases the reopened replicas that the controller no longer relies on, and forgets those that need nothing more. */
     void settle(MetadataImage image) {
         failed.replaceAll(
                 (replica, state) -> state == State.BACK && !counts(replica.id(), image) ? State.RELEASED : state);
@@ -95,8 +101,8 @@ final class FailedReplicas {
     }
 
     /**
-     * Tells the controller again of those that this image still counts on, and has it elect a leader where one that works again was the last; of many only
-     * some.
+     * Reports again the failed replicas that this image still relies on. Requests an election for a released replica whose partition has no
+     * leader. Handles at most {@link #AGAIN_AT_ONCE} replicas.
      */
     void tell(MetadataImage image) {
         settle(image);
@@ -108,7 +114,7 @@ final class FailedReplicas {
         for (PartitionHandle replica : due) {
             State state = Objects.requireNonNull(failed.remove(replica));
             due(replica, state, image).ifPresent(controller);
-            // The next time it is the turn of others.
+            // Move it to the end, so that the next round begins with the others.
             failed.put(replica, state);
         }
     }

@@ -15,11 +15,11 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Which logs a node says it has when it registers: with them it can lead what it led, also when one of its log directories is
- * missing, or when the cluster has forgotten it meanwhile.
+ * Lists a node's logs for its registration. The list lets the node lead its partitions again even if one of its log directories is missing,
+ * or the cluster has unregistered it meanwhile.
  */
 final class FoundLogs {
-    /** A message between nodes holds 256 KiB. A node with more logs says nothing of them. */
+    /** A message between nodes holds 256 KiB. If the list is larger than this, the node sends none. */
     private static final int MAX_BYTES = 150 * 1024;
 
     private static final int MAX_CHANGED_BYTES = 40 * 1024;

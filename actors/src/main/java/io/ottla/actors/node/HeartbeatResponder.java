@@ -95,7 +95,8 @@ final class HeartbeatResponder {
             heartbeat.timeMs().ifPresent(contact.clock()::heard);
             contact.stuckVoters(heartbeat.stuckVoters());
         }
-        // An older controller that knows another process here may be this cluster's; registering again does no harm.
+        // A controller of an older version that names another incarnation may still be this cluster's. Registering
+        // again does no harm.
         boolean concernsThisBroker = heartbeat
                 .to()
                 .map(to -> accepted && to.brokerId() == identity.nodeId())

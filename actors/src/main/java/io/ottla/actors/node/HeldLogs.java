@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logs that this node has had, in a file outside its log directories. It tells a log that is lost from one that was never
+ * Lists the logs that this node has had, in a file outside its log directories. The list distinguishes a lost log from one that was never
  * created (safety rule R9).
  *
  * <pre>
@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
  * 5L6g3nShT-eMCtK--X86sw orders 0 WHOLE     topic id, topic, partition and state; a later line overrules an earlier one
  * </pre>
  *
- * A line is appended once its log exists, without an fsync: a power failure that takes the line takes a log of a few seconds.
+ * A line is appended once its log exists, without an fsync: a power failure can only lose the line of a log that is a few seconds old.
  * Confined to the node's actor; the file is written on a thread of its own.
  */
 public final class HeldLogs implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HeldLogs.class);
     private static final String FILE = "held-logs";
     private static final String EPOCH = "epoch ";
-    /** In the place of a state. */
+    /** Written instead of a state when a log is deleted. */
     private static final String REMOVED = "REMOVED";
 
     private static final int WORDS = 4;
@@ -57,11 +57,11 @@ public final class HeldLogs implements AutoCloseable {
 
     /** What the node knows of a log. The names are stored. */
     enum State {
-        /** It exists. */
+        /** The log exists. */
         WHOLE,
-        /** It was not found, and has not been created anew. If it is found later, it is the original. */
+        /** The log was not found, and has not been created anew. If it is found later, it is the original. */
         MISSING,
-        /** It exists but lacks records that were on disk, and the controller has not been told. */
+        /** The log exists but lacks records that were fsynced, and the controller does not know that yet. */
         SHORTENED
     }
 
@@ -75,9 +75,10 @@ public final class HeldLogs implements AutoCloseable {
     }
 
     /**
-     * Reads the file in this folder. A missing or damaged one tells nothing.
+     * Reads the file in this folder. If the file is missing or damaged, the list is unknown.
      *
-     * @param cleanShutdownEpoch of the last process, or -1. If that is not the file's, an older version has run since
+     * @param cleanShutdownEpoch the broker epoch of the last clean shutdown, or -1. If it is not the file's epoch, the list is ignored: an
+     *     older version, which does not write the file, may have run since
      */
     public static HeldLogs read(Path folder, long cleanShutdownEpoch) {
         Path file = folder.resolve(FILE);
@@ -128,13 +129,13 @@ public final class HeldLogs implements AutoCloseable {
         return brokerEpoch;
     }
 
-    /** A power failure took these logs before their first flush, so they count as never created. */
+    /** Removes logs that a power failure destroyed before their first fsync, so that they count as never created. */
     void neverFlushed(Set<TopicPartition> partitions) {
         held.filter(logs -> logs.keySet().removeIf(id -> partitions.contains(id.topicPartition())))
                 .ifPresent(this::rewrite);
     }
 
-    /** This process has applied its first metadata, and these are its logs. */
+    /** Replaces the list once this process has applied its first metadata. */
     void begin(long epoch, Collection<TopicIdPartition> found, Collection<TopicIdPartition> missing) {
         Map<TopicIdPartition, State> logs = new HashMap<>();
         found.forEach(id -> logs.put(id, State.WHOLE));
@@ -144,12 +145,12 @@ public final class HeldLogs implements AutoCloseable {
         rewrite(logs);
     }
 
-    /** This log has this state now. */
+    /** Records a log's new state. */
     void put(TopicIdPartition id, State state) {
         held.filter(logs -> logs.put(id, state) != state).ifPresent(logs -> append(logs, line(id, state.name())));
     }
 
-    /** This log is deleted. */
+    /** Records that a log is deleted. */
     void remove(TopicIdPartition id) {
         held.filter(logs -> logs.remove(id) != null).ifPresent(logs -> append(logs, line(id, REMOVED)));
     }
@@ -188,7 +189,7 @@ public final class HeldLogs implements AutoCloseable {
         }));
     }
 
-    /** A file that lacks a line would make that log look new. */
+    /** Deletes the file after a failed write. With a line missing, a lost log would pass for one that was never created. */
     private static void giveUp(Path file, IOException failure) {
         try {
             if (Files.deleteIfExists(file)) {

@@ -50,7 +50,7 @@ final class IsolationWatch {
         }
     }
 
-    /** Begins before the result is needed, and is repeated as long as it is. */
+    /** Probes whether the broker's ports are closed. Probing starts before the result is needed, and repeats while the controller is silent. */
     private void probe(BrokerImage broker) {
         CompletableFuture<Boolean> last = probes.get(broker.id());
         if (last != null && !last.isDone()) {

@@ -33,7 +33,7 @@ final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
-    /** So many fit into one message between nodes. */
+    /** The most proposals that fit into one message between nodes. */
     private static final int MAX_IN_REQUEST = 500;
 
     private final int nodeId;
@@ -57,12 +57,11 @@ final class IsrProposer extends AbstractBehavior<IsrProposer.Command> {
         this.controller = controller;
     }
 
-    /** The proposer of a node; its controller is behind the reference. */
+    /** Creates the proposer of a node. */
     static Behavior<Command> create(int nodeId, MetadataCache metadata, ActorRef<Controller.Command> controller) {
         return Behaviors.setup(context -> new IsrProposer(context, nodeId, metadata, controller));
     }
 
-    /** What the proposer can be told. */
     sealed interface Command {}
 
     /** A leader proposes another ISR. */

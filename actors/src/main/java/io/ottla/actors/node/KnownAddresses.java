@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Where the nodes of this node's metadata are. Any thread. */
+/** The addresses of the nodes in this node's metadata. Thread-safe. */
 final class KnownAddresses implements BrokerDirectory {
     private final MetadataCache metadata;
     private final CompletableFuture<?> serving;
@@ -20,7 +20,7 @@ final class KnownAddresses implements BrokerDirectory {
         this.serving = serving;
     }
 
-    /** Until the node serves, its metadata may be from before the level was raised or decided. */
+    /** The cluster's feature level. It is unknown until the node serves, because earlier metadata may predate the current level. */
     @Override
     public int level() {
         return serving.isDone() && !serving.isCompletedExceptionally()

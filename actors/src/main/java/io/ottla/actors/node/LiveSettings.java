@@ -28,12 +28,12 @@ public final class LiveSettings implements Supplier<BrokerSettings> {
         return started;
     }
 
-    /** The silence after which a broker is fenced; the other times of liveness follow from it (safety rule M10). */
+    /** The time without contact after which a broker is fenced. The other liveness time-outs derive from it (safety rule M10). */
     public long silenceMs() {
         return current.getLong(LivenessTiming.SETTING);
     }
 
-    /** For how long something must stand still before the node gives way (safety rules M11, M12). */
+    /** How long a disk or a peer must be unresponsive before the node treats it as stalled or unreachable (safety rules M11, M12). */
     long stallMs() {
         return LivenessTiming.ofSilence(silenceMs()).stallMs();
     }

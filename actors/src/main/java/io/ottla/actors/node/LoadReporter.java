@@ -23,7 +23,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the balancer's question for this node's load. Part of {@link NodeActor}, on its thread; the disks are asked on their own. */
+/**
+ * Answers the balancer's requests for this node's load. Part of {@link NodeActor}, on its thread; the disks are measured on their own
+ * threads.
+ */
 final class LoadReporter {
     /** A write rate over a shorter time says little. */
     private static final long SHORTEST_SAMPLE_MS = 900;
@@ -53,13 +56,16 @@ final class LoadReporter {
         this.parts = parts;
     }
 
-    /** Keeps the newest question until {@link #answerIfDue} finds its metadata applied. */
+    /** Keeps the newest request until the node has applied the metadata that it refers to; see {@link #answerIfDue}. */
     void asked(AskLoad question) {
         parts.partitions().moveRates().allow(question.allowance());
         waiting = question;
     }
 
-    /** While a disk hangs, no further question is queued for it, and the balancer misses the report. */
+    /**
+     * Answers the waiting request once its metadata is applied. While a disk hangs, no new measurement starts, and the balancer gets no
+     * report.
+     */
     void answerIfDue(long sequenceNr, LocalReplicas replicas) {
         AskLoad question = waiting;
         if (question == null || question.sequenceNr() > sequenceNr || !measuring.compareAndSet(false, true)) {
@@ -108,7 +114,7 @@ final class LoadReporter {
         }
     }
 
-    /** Adds to {@code stored} the bytes of each directory that the store has too. */
+    /** The load of each replica, by topic. Adds to {@code stored} each directory's bytes that are also in tiered storage. */
     private List<TopicLoad> topics(LocalReplicas replicas, Map<Integer, Long> stored) {
         long nowMs = Uptime.ms();
         Map<PartitionHandle, Growth> next = new HashMap<>();

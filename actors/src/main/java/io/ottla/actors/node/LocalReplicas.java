@@ -52,9 +52,7 @@ final class LocalReplicas {
     private final ReplicaMoves moves;
     private final MissingLogs missing;
 
-    /**
-     * Whether metadata has been applied that knows of this process. A replica that is assigned later is new.
-     */
+    /** Whether the node has applied metadata in which this process is registered. A replica that is assigned after that is new. */
     private boolean began;
 
     private boolean hasUntoldLoss;
@@ -122,12 +120,12 @@ final class LocalReplicas {
     }
 
     /**
-     * Makes the replicas what the metadata says. Nothing happens before it knows of this process: until then it may be older than what an earlier
-     * process here did, so that logs of topics that it does not know yet would be taken for those of deleted ones, and replicas that it does not
-     * name yet for new ones.
+     * Starts, stops and configures replicas to match the metadata. No replica is touched until this process is registered in the metadata.
+     * Earlier metadata may be older than what the node's previous process did. The logs of topics that it lacks would then pass for those
+     * of deleted topics, and existing replicas for new ones.
      *
      * @param image the metadata now
-     * @param update what made it so
+     * @param update the update that produced the image
      * @param knowsThisProcess whether this process is registered in it
      */
     void update(MetadataImage image, MetadataUpdate update, boolean knowsThisProcess) {
@@ -174,7 +172,7 @@ final class LocalReplicas {
         }
     }
 
-    /** Makes the replicas what this image says, whatever they were; logs that it does not claim are kept for a while. */
+    /** Reconciles all replicas with this image. Logs that the image does not assign to this node are kept for a while. */
     private void applyAll(MetadataImage image) {
         List.copyOf(byTopic.keySet()).forEach(id -> {
             if (image.topics().topic(id).isEmpty()) {
@@ -184,7 +182,7 @@ final class LocalReplicas {
         image.topics().all().forEach(topic -> apply(image, topic, true));
     }
 
-    /** Makes the replicas what this image says, knowing that only these events have changed it. */
+    /** Reconciles only the replicas that these events affect. */
     private void apply(MetadataImage image, List<MetadataEvent> events) {
         imagePublished = new CompletableFuture<>();
         Changes changes = Changes.of(
@@ -209,7 +207,7 @@ final class LocalReplicas {
         }
     }
 
-    /** Has every leader look at its followers. */
+    /** Makes every leader check its ISR. */
     void checkFollowers() {
         for (PartitionHandle handle : all()) {
             if (handle.leadingView() != null) {
@@ -218,14 +216,14 @@ final class LocalReplicas {
         }
     }
 
-    /** Has every replica stop leading: this node is fenced (safety rule M7). The metadata will say who leads. */
+    /** Makes every replica stop leading, because this node is fenced (safety rule M7). Later metadata names the new leaders. */
     void stopLeading() {
         for (PartitionHandle handle : all()) {
             handle.tell(new Partition.StopLeading(Integer.MAX_VALUE));
         }
     }
 
-    /** A replica lives in this directory now. One that has left since says nothing of the replica that came after it. */
+    /** Records a replica's new directory. Ignored if the replica has left the node, because another one may have replaced it. */
     void moved(PartitionHandle handle, LogDirectory directory) {
         if (parts.partitions().find(handle.id().topicPartition()) == handle) {
             parts.disks()
@@ -240,7 +238,8 @@ final class LocalReplicas {
     void opened(PartitionHandle handle, MetadataImage image) {
         TopicIdPartition id = handle.id();
         if (parts.partitions().find(id.topicPartition()) == handle) {
-            // Elected with a shortened log, the replica would cut the others. A sole replica goes on with what is left.
+            // If it were elected with a shortened log, the replica would truncate the others. A sole replica goes on
+            // with what is left.
             boolean untold = parts.disks().takeShortened(id)
                     && image.topics()
                             .topic(id.topicId())
@@ -253,7 +252,7 @@ final class LocalReplicas {
         openingEnded(handle);
     }
 
-    /** Whether a log has turned out shorter than the controller believes. Only a registration tells it that. */
+    /** Whether a log lacks fsynced records while the controller still relies on it. Only a new registration can report that. */
     boolean hasUntoldLoss() {
         return hasUntoldLoss;
     }
@@ -279,12 +278,11 @@ final class LocalReplicas {
         return opening.isEmpty();
     }
 
-    /** The same, apart from the logs in stalled directories. */
+    /** Whether every log that is still being opened is in a stalled directory. */
     boolean allOpenOrStalled() {
         return opening.stream().allMatch(handle -> parts.disks().isStalled(handle.directory()));
     }
 
-    /** Every replica. */
     Collection<PartitionHandle> all() {
         List<PartitionHandle> result = new ArrayList<>();
         byTopic.values().forEach(ofTopic -> ofTopic.values().forEach(replica -> result.add(replica.handle)));
@@ -314,12 +312,13 @@ final class LocalReplicas {
                 }
                 TierPointer tier = image.tiers().topic(topic.id()).pointer(partition.partition());
                 if (replica == null) {
-                    // The same for all replicas of the topic, and what is dearest about a new one.
+                    // Computed once for the topic, because the settings are the most expensive part of a new replica.
                     settings = settings == null ? settings(image, topic) : settings;
                     replica = spawn(topic, partition, with(settings, tier));
                     ofTopic.put(partition.partition(), replica);
                 } else if (replica.mirrored != mirrored || !replica.tier.equals(tier)) {
-                    // Before the role: a new leader must know all that its predecessors have committed.
+                    // Send the settings before the role: a new leader must know the tier pointer that its predecessors
+                    // have committed.
                     settings = settings == null ? settings(image, topic) : settings;
                     replica.handle.tell(new Partition.Configure(with(settings, tier)));
                 }
@@ -360,7 +359,7 @@ final class LocalReplicas {
                         parts.replication(),
                         events,
                         parts.clock().forStamps());
-        // A replica that left a moment ago still refuses late commands under the name that it had.
+        // The counter keeps actor names unique: a removed replica's actor lives on for a while to refuse late commands.
         spawned++;
         ActorRef<Partition.Command> actor = context.spawn(
                 replica,

@@ -9,7 +9,7 @@ import io.ottla.actors.node.vitals.VitalActor;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** The actors whose threads work on logs beside their replicas. Thread-safe. */
+/** The log cleaner and the log checker, whose threads work on logs beside the replicas' actors. Thread-safe. */
 final class LogKeepers {
     private final ActorRef<LogCleaner.Command> cleaner;
     private final ActorRef<LogChecker.Command> checker;
@@ -37,7 +37,7 @@ final class LogKeepers {
         return CompletableFuture.allOf(cleanerStopped, checkerStopped);
     }
 
-    /** Whether this is one of them, and has not said that it has stopped. */
+    /** Whether this actor is the cleaner or the checker, and has not confirmed its stop yet. */
     boolean owesAnswer(VitalActor actor) {
         return (actor == VitalActor.LOG_CLEANER && !cleanerStopped.isDone())
                 || (actor == VitalActor.LOG_CHECKER && !checkerStopped.isDone());

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Tells the controller of this node's logs whose partitions have no leader (safety rule M13). It reads published views only. */
+/** Reports to the controller this node's logs of partitions without a leader (safety rule M13). It reads published views only. */
 record LogReporter(NodeIdentity identity) {
     /**
      * Answers in as many messages as it takes.
@@ -44,7 +44,7 @@ record LogReporter(NodeIdentity identity) {
         }
     }
 
-    /** Nothing until the replica knows of the epoch without a leader: before that its log may still grow or be cut. */
+    /** Empty until the replica has reached the leaderless epoch. Before that, its log may still grow or be truncated. */
     private Optional<LogsReported.Log> report(
             PartitionHandle replica, PartitionImage partition, boolean failed, MetadataImage image) {
         PartitionView view = replica.view();
@@ -59,7 +59,7 @@ record LogReporter(NodeIdentity identity) {
                 new LogsReported.Log(replica.id().topicId(), partition.partition(), partition.leaderEpoch(), history));
     }
 
-    /** A log that may have only the tail must not pass for the more complete. So it reports neither epochs nor a deletion. */
+    /** A log that may have only the tail must not pass for the most complete one. So it reports no leader epochs, and a log start of 0. */
     private static LogHistory historyOf(LogView log, boolean mayLackStart) {
         return mayLackStart ? LogHistory.of(List.of(), 0, log.logEndOffset(), log.highWatermark()) : LogHistory.of(log);
     }

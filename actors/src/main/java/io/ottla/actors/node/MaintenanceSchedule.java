@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 final class MaintenanceSchedule {
     private static final String PRODUCERS_INTERVAL = "producer.id.expiration.check.interval.ms";
 
-    /** On a full disk, what an operator has deleted or shortened must go soon (safety rule R13). */
+    /** On a full disk, deleting records or lowering a retention must free space soon (safety rule R13). */
     private static final long RETENTION_WHILE_FULL_MS = 5_000;
 
     private final BrokerParts parts;
@@ -36,12 +36,12 @@ final class MaintenanceSchedule {
         producersDueMs = now + settings.getInt(PRODUCERS_INTERVAL);
     }
 
-    /** An interval may be as long as a number can be, which means never. */
+    /** Adds without overflow: an interval of {@link Long#MAX_VALUE} means never. */
     private static long after(long now, long intervalMs) {
         return now + Math.min(intervalMs, Long.MAX_VALUE - now);
     }
 
-    /** The check counts as begun from here on, so that a replica which never gets to it is a warning. */
+    /** Marks the retention check as begun before it is sent, so that a replica which never handles it raises a warning. */
     private static void maintain(PartitionHandle replica, long timeMs) {
         if (replica.view() != null) {
             replica.work().retention().began();

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts together what the controller sends of the metadata and passes it on in order: an image that is newer than all before,
- * or the events that follow directly. It asks the controller for what is missing in between.
+ * Reassembles the controller's metadata messages from their parts, and passes the updates on in order. An update is a newer image, or the
+ * events that directly follow the last update. After a gap, it asks the controller for what is missing.
  */
 final class MetadataReceiver extends AbstractBehavior<MetadataPart> {
     private final int nodeId;
@@ -87,7 +87,7 @@ final class MetadataReceiver extends AbstractBehavior<MetadataPart> {
         return this;
     }
 
-    /** A first piece begins anew, whatever was collected; any other must continue what is being collected. */
+    /** A first part discards what was collected. Any other part must continue the message that is being collected. */
     private boolean isNext(MetadataPart part) {
         if (part.number() == 0) {
             collected.clear();
@@ -116,7 +116,7 @@ final class MetadataReceiver extends AbstractBehavior<MetadataPart> {
         }
     }
 
-    /** What was sent twice is passed on once: this node has whole entries, so what follows begins with one. */
+    /** Skips the events that were already passed on. The node only holds whole journal entries, so the rest starts at an entry boundary. */
     private void onEvents(MetadataPart part, List<MetadataEvent> events) {
         long known = has - part.sequenceNr();
         if (known < events.size()) {

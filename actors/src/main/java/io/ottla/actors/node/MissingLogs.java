@@ -18,7 +18,7 @@ final class MissingLogs {
     private enum State {
         /** The log may be in a directory that is absent. It is not created while this process runs. */
         ABSENT,
-        /** The controller would still elect the replica: it is of an older version, or was not told. */
+        /** The controller would still elect the replica, because it runs an older version or has not learned of the loss. */
         COUNTED_ON,
         /** The controller knows of the loss. The log is created once the partition has a leader. */
         RELEASED
@@ -29,13 +29,13 @@ final class MissingLogs {
     }
 
     /**
-     * The first metadata assigns this node a replica without a log.
+     * Records a replica that the first metadata assigns to this node, and whose log was not found.
      *
      * @param hadLog whether the node has had the log, or may have
      * @param directoryIsAbsent whether one of the node's log directories is absent
      */
     void add(TopicIdPartition id, PartitionImage partition, boolean hadLog, boolean directoryIsAbsent) {
-        // A power failure may have taken a new log from the list, although its records were durable.
+        // A power failure may have lost a new log's line in HeldLogs, although the log's records were fsynced.
         if (hadLog || (directoryIsAbsent && isCountedOn(partition))) {
             withheld.put(id, directoryIsAbsent ? State.ABSENT : State.COUNTED_ON);
         } else if (!isCountedOn(partition)) {

@@ -101,7 +101,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     /**
      * The actor of a node.
      *
-     * @param controller the way to the controller, wherever it runs
+     * @param controller the proxy of the controller, wherever that runs
      * @param contact shared with the actors that hear from the controller
      */
     static Behavior<Command> create(
@@ -113,23 +113,24 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 Behaviors.withTimers(timers -> new NodeActor(context, timers, identity, parts, controller, contact)));
     }
 
-    /** What the node can be told. */
+    /** A command for the node's actor. */
     public sealed interface Command {}
 
     /**
-     * Has leaderships moved away, closes every replica, answers with the broker epoch to remember, and stops.
+     * Runs a controlled shutdown, closes every replica, answers with the broker epoch to record, and stops.
      *
-     * @param keepersStopped no replica is closed before this, because other threads work on the logs' files
+     * @param keepersStopped completes when the log cleaner and the log checker have stopped; no replica closes before, because they use its
+     *     files
      */
     public record ShutDown(CompletionStage<?> keepersStopped, Reply<Long> done) implements Command {}
 
     /** The metadata has advanced. */
     record MetadataArrived(MetadataUpdate update) implements Command {}
 
-    /** The controller has asked whether this node lives, and was answered. */
+    /** A heartbeat from the controller has arrived. */
     record HeartbeatSeen(Heartbeat heartbeat) implements Command {}
 
-    /** The balancer of the newest controller wants something of this process. */
+    /** The newest controller's balancer has sent a request to this process. */
     record BalancerHeard(BrokerLink.FromBalancer message) implements Command {}
 
     /** The controller wants to compare the logs of partitions without a leader. */
@@ -161,7 +162,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     /** A replica is closed. */
     record ReplicaClosed(PartitionHandle partition) implements Command {}
 
-    /** The process has stood still: the controller is asked how it sees this node. */
+    /** The process was paused. The node asks the controller whether it was fenced meanwhile. */
     record StoodStill(StallDetector stallDetector) implements Command {}
 
     private record RegistrationAnswered(Controller.BrokerRegistration answer) implements Command {}
@@ -196,7 +197,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 .build();
     }
 
-    /** What is told the controller can get lost on the way, so it is told again until it shows. */
+    /** Messages to the controller can be lost, so they are repeated until they take effect. */
     private Behavior<Command> onAskAgain(AskAgain again) {
         ControlledShutdown shutdown = leaving;
         if (shutdown != null) {
@@ -267,7 +268,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         return this;
     }
 
-    /** Told that it is fenced by metadata that it has not got yet, it leads nothing any more (safety rule M7). */
+    /** Stops leading if the controller says that this broker is fenced in metadata that has not arrived yet (safety rule M7). */
     private void stopLeadingIf(boolean fenced, long sequenceNr) {
         if (fenced && sequenceNr > image.sequenceNr() && serves()) {
             replicas.stopLeading();
@@ -358,7 +359,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         return directoryFailed(failed.directory(), failed.cause());
     }
 
-    /** Without any directory the node has nothing to serve; it starts again, which tells whether a disk comes back. */
+    /** Takes a directory offline. If none is left, the node restarts, which shows whether a disk has recovered. */
     private Behavior<Command> directoryFailed(LogDirectory directory, Throwable cause) {
         replicas.directoryFailed(directory, cause);
         if (parts.disks().allFailed() && !ending) {
@@ -379,7 +380,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
         return this;
     }
 
-    /** The first time it asks by itself, to lose no time; later the controller finds it ready by its heartbeats. */
+    /** Updates the node's readiness. At startup the node reports it at once, to save time; later its heartbeat answers carry it. */
     private void askToServe() {
         if (replicas.hasUntoldLoss() && replicas.allOpen() && !ending) {
             ending = true;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public final class NodeConfig {
     private NodeConfig() {}
 
-    /** The configuration of a node that listens where it is reached. */
+    /** The configuration of a node that binds to its advertised host. */
     public static Config of(String host, int port, Path journalFolder, int logDirs) {
         return of(host, host, port, journalFolder, logDirs);
     }

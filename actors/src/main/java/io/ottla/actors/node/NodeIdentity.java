@@ -12,11 +12,11 @@ import org.apache.kafka.common.Uuid;
  *
  * @param nodeId its number in the cluster
  * @param clusterId the cluster it belongs to
- * @param incarnation drawn anew at every start
+ * @param incarnation a random id of this process, new at every start
  * @param advertisedHost where clients reach it
  * @param advertisedPort where clients reach it
- * @param rack where it stands, if told
- * @param quorumDirectoryId the folder of its part of the metadata journal
+ * @param rack its rack, if one is configured
+ * @param quorumDirectoryId the id of the folder that holds its copy of the metadata journal
  * @param logDirIds the ids of all its log directories
  * @param cleanShutdownEpoch the broker epoch of its last clean shutdown, -1 if that was not clean
  * @param endpoints all its advertised addresses, if it has several

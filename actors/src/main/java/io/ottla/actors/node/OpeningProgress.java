@@ -12,10 +12,10 @@ final class OpeningProgress {
     private long toldMs;
 
     /**
-     * One log more is open.
+     * Counts one more opened log.
      *
      * @param left how many are still being opened
-     * @return the line to tell, if it is time for one
+     * @return the line to log, if one is due
      */
     Optional<String> opened(int left, long nowMs) {
         opened++;
@@ -30,7 +30,7 @@ final class OpeningProgress {
                 String.format(Locale.ROOT, "opened %d of %d logs after %.1f s", opened, opened + left, seconds));
     }
 
-    /** Logs begin to be opened where none was before. */
+    /** Resets the progress when a log starts opening while no other is. */
     void began(long nowMs) {
         opened = 0;
         beganMs = nowMs;

@@ -15,7 +15,10 @@ import org.slf4j.LoggerFactory;
 final class Registration {
     private static final Logger log = LoggerFactory.getLogger(Registration.class);
 
-    /** A process that has just been killed is fenced sooner; who is still refused then has another node's number. */
+    /**
+     * When to give up, in units of {@code ottla.silence.ms}. A killed predecessor is fenced sooner, so a process that is still refused then
+     * uses the id of another live node.
+     */
     private static final int GIVE_UP_SILENCES = 10;
 
     private final NodeIdentity identity;
@@ -28,7 +31,6 @@ final class Registration {
     private boolean warnedOfLogs;
     private long refusedSinceMs;
 
-    /** A process that is not registered yet. */
     Registration(
             NodeIdentity identity,
             NodeAddress control,
@@ -46,14 +48,14 @@ final class Registration {
         return registered;
     }
 
-    /** Asks again if it is not registered. */
+    /** Sends the registration again unless it was accepted. {@code has} is the sequence number of the node's metadata. */
     void askAgain(long has) {
         if (!registered) {
             ask(has);
         }
     }
 
-    /** Asks, registered or not: the answer tells how the controller sees this process. */
+    /** Sends the registration even if it was accepted before. The answer shows whether this process is fenced. */
     void ask(long has) {
         Optional<List<LogsOfTopic>> found = FoundLogs.of(disks, identity.logDirIds());
         Optional<Controller.LogChanges> changes = FoundLogs.changes(disks);
@@ -81,12 +83,12 @@ final class Registration {
                 answers));
     }
 
-    /** The controller has another process registered under this node's number, or none. */
+    /** Records that the controller has another process registered under this node id, or none. */
     void lost() {
         registered = false;
     }
 
-    /** Takes the controller's answer; a reason to give up if this node's number belongs to another that lives. */
+    /** Handles the controller's answer. Returns a reason to give up if another live node has this node's id. */
     Optional<String> answered(Controller.BrokerRegistration answer, long nowMs, long silenceMs) {
         if (answer.error() == Errors.NONE) {
             registered = true;

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Has replicas moved between this node's log directories (KIP-113). Part of {@link NodeActor}, on its thread. */
+/** Starts the moves of replicas between this node's log directories (KIP-113). Part of {@link NodeActor}, on its thread. */
 final class ReplicaMoves {
     private final BrokerParts parts;
     private final MovePace pace;
@@ -71,7 +71,10 @@ final class ReplicaMoves {
                         new Partition.Move(left.getKey().home(), pace, Optional.of(left.getValue()), unused -> {})));
     }
 
-    /** The replica leaves: a copy that it did not go on with must not be taken for one of the replica that may come after it. */
+    /**
+     * Forgets a replica that leaves, and deletes the copy of its unfinished move. A later replica of the partition must not resume that
+     * copy.
+     */
     void forget(PartitionHandle replica) {
         balanced.remove(replica);
         parts.disks().unfinishedMove(replica.id()).ifPresent(ReplicaMoves::discard);
@@ -108,7 +111,7 @@ final class ReplicaMoves {
             parts.disks().prefer(partition, disk.get());
             return done(Errors.REPLICA_NOT_AVAILABLE);
         }
-        // What was on its way to another directory before the node was stopped goes.
+        // Delete the copy that an interrupted move has left in any other directory.
         parts.disks()
                 .unfinishedMove(replica.id())
                 .filter(left -> left.getKey() != disk.get())
@@ -123,7 +126,7 @@ final class ReplicaMoves {
         return begun;
     }
 
-    /** As Kafka, no path is taken that is not absolute. */
+    /** Accepts only absolute paths, as Kafka does. */
     private static Optional<Path> absolute(String path) {
         try {
             return Optional.of(Path.of(path)).filter(Path::isAbsolute);

@@ -12,7 +12,7 @@ import io.ottla.storage.LogView;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Finds the replicas of this node that are offline or damaged, lack room, do not get further as followers, or fail in a background job. */
+/** Finds the replicas of this node that are offline or damaged, are on a full disk, are stalled followers, or fail in a background job. */
 record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
     @Override
     public void look(long nowMs, Consumer<Finding> found) {
@@ -63,7 +63,7 @@ record ReplicaWarnings(PartitionRegistry partitions) implements WarningSource {
                 : "; its folders *-stray take " + mebibytes + " MiB: remove those of topics that you have deleted";
     }
 
-    /** Writers with acks=1 go on while the high watermark stands. */
+    /** Names a leader with uncommitted records, which cannot be deleted. Writers with acks=1 go on while the high watermark does not move. */
     private String uncommitted(Path directory) {
         for (PartitionHandle replica : partitions.all()) {
             PartitionView view = replica.leadingView();

@@ -17,18 +17,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the partition actors of one log directory in rounds. One thread takes all waiting actors in order, and then makes their
+ * Runs the partition actors of one log directory in rounds. One thread runs all waiting actors in order, and then performs their
  * {@link WakeUps}. A pool of the JDK would wake a thread for each actor, which costs more than a small append.
  *
- * <p>Another thread joins when a round ends with actors still waiting, or when an actor arrives and no thread has got on for
- * the length of a round. The queue holds each actor's mailbox at most once. Thread-safe.
+ * <p>Another thread joins when a round ends with actors still waiting, or when an actor arrives and no thread has made progress for the
+ * length of a round. The queue holds each actor's mailbox at most once. Thread-safe.
  */
 final class RoundExecutor extends AbstractExecutorService {
     /** The longest round, unless a single task takes longer. */
     static final long ROUND_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    /** Shared by the threads, so that one makes the wake-ups of another that waits for the disk. */
+    /** Shared by the threads, so that one can perform the wake-ups of another that is blocked on the disk. */
     private final WakeUps wakeUps = new WakeUps();
     /** Has bit n set while worker n runs or has been told to. */
     private final AtomicInteger awake = new AtomicInteger();
@@ -58,7 +58,7 @@ final class RoundExecutor extends AbstractExecutorService {
         if (!isLate) {
             tasks.add(task);
         }
-        // A shutdown may come between the look and the adding, and end the last worker.
+        // A shutdown may come between the check and the add, and end the last worker.
         if (isLate || (shutDown && tasks.remove(task))) {
             throw new RejectedExecutionException("the log directory's dispatcher is shut down");
         }
@@ -72,8 +72,8 @@ final class RoundExecutor extends AbstractExecutorService {
     }
 
     /**
-     * Moves what a blocked thread has left behind: waiting actors, and the wake-ups of its round. Call it regularly, because the clients
-     * that wait for these may send nothing more.
+     * Takes over what a blocked thread has left behind: waiting actors, and the wake-ups of its round. Call it regularly, because the
+     * clients that wait for these may send nothing more.
      */
     void rescue() {
         boolean isLeft = !tasks.isEmpty() || wakeUps.areOwed();
@@ -122,7 +122,7 @@ final class RoundExecutor extends AbstractExecutorService {
         workers.forEach(worker -> worker.signals.release());
     }
 
-    /** Interrupts nobody: an interrupt would close a segment's file for all its users. */
+    /** Interrupts no thread: an interrupt would close a segment's file for all its users. */
     @Override
     public List<Runnable> shutdownNow() {
         shutdown();
@@ -165,7 +165,7 @@ final class RoundExecutor extends AbstractExecutorService {
             return (awake.getAndUpdate(bits -> bits | bit) & bit) == 0;
         }
 
-        /** Only for the caller that has marked it. */
+        /** Starts or signals the thread. Only the caller whose {@link #markAwake} returned true may call this. */
         void wake() {
             if (thread != null) {
                 signals.release();
@@ -191,7 +191,8 @@ final class RoundExecutor extends AbstractExecutorService {
                 if (isLast && tasks.isEmpty()) {
                     return;
                 }
-                // The workers that stay awake may all wait for the disk. One that gets on corrects this.
+                // Backdate the progress, because the workers that stay awake may all be blocked on the disk. A worker
+                // that makes progress overwrites it.
                 progressNanos = nanoTime.getAsLong() - ROUND_NANOS;
                 awake.updateAndGet(bits -> bits & ~bit);
                 if (!shutDown && (tasks.isEmpty() || !markAwake())) {
@@ -200,7 +201,10 @@ final class RoundExecutor extends AbstractExecutorService {
             }
         }
 
-        /** Akka's handler ends the actor system, whose actors need this thread to stop. */
+        /**
+         * Reports a fatal error but keeps the thread alive. Akka's handler terminates the actor system, whose actors need this thread to
+         * stop.
+         */
         private void runOrReport() {
             try {
                 runRounds();

@@ -8,8 +8,8 @@ import io.ottla.actors.time.Uptime;
 import java.time.Duration;
 
 /**
- * The actor that finds out whether this node can serve (safety rules M11, M12). It touches no disk and asks no other actor, so it goes
- * on while they hang. Only time in which it ran counts: a pause of the process is no stall.
+ * The actor that checks whether this node can serve (safety rules M11, M12). It touches no disk and asks no other actor, so it keeps
+ * running while they hang. It counts only the time in which it ran, so a pause of the process is not taken for a stall.
  */
 final class SelfCheck {
     private static final Duration EVERY = Duration.ofMillis(500);
@@ -21,7 +21,6 @@ final class SelfCheck {
     private final IsolationWatch isolation;
     private long lookedAtMs = Uptime.ms();
 
-    /** What it is told. */
     enum Command {
         LOOK
     }
@@ -50,7 +49,7 @@ final class SelfCheck {
         MetadataImage image = parts.metadata().image();
         long stallMs = parts.settings().stallMs();
         contact.stalls(stalls.look(image, nowMs, elapsedMs, stallMs));
-        // By then the controller has had its time to move the leaderships.
+        // After twice the stall time, the controller has had time to move those leaderships.
         contact.lostLeaders(stalls.unreachedFor(2 * stallMs));
         isolation.look(image, contact.heardAtMs(), nowMs, elapsedMs, stallMs);
         coordinators.resume();

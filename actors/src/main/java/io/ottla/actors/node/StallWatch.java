@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Finds what this node cannot do: log directories that are stalled, and leaders that it cannot reach (safety rule M11). Part of
- * {@link SelfCheck}.
- */
+/** Finds this node's stalled log directories, and the leaders that it cannot reach (safety rule M11). Part of {@link SelfCheck}. */
 final class StallWatch {
     private static final long STUCK_MS = 1_000;
 
@@ -28,7 +25,7 @@ final class StallWatch {
     /** For how long each leader's node has not answered, without the pauses of this process. */
     private final Map<Integer, Long> unreachedMs = new HashMap<>();
 
-    /** Of the replicas in stalled directories. */
+    /** The pings to the replicas in stalled directories. */
     private final Map<PartitionHandle, Ping> pings = new HashMap<>();
 
     StallWatch(int nodeId, BrokerParts parts, SuspendedCoordinators coordinators) {
@@ -37,7 +34,7 @@ final class StallWatch {
         this.coordinators = coordinators;
     }
 
-    /** What to tell the controller; nothing while all is well. */
+    /** Returns the report for the controller; empty if nothing is stalled or unreachable. */
     Optional<StallReport> look(MetadataImage image, long nowMs, long elapsedMs, long stallMs) {
         Set<Path> stalled = parts.disks().findStalled(elapsedMs, stallMs);
         findStuck(parts.disks().allStalled() ? Set.of() : stalled, elapsedMs);
@@ -55,8 +52,8 @@ final class StallWatch {
     }
 
     /**
-     * Marks the replicas of these directories that take no command. The records that wait for them would fill the memory that the other
-     * directories need. One that still writes, beside a read that hangs, is left alone.
+     * Marks the replicas in these directories that do not answer a ping. The appends that wait for them would fill the memory that the
+     * other directories need. A replica that still writes while only a read hangs is not marked.
      */
     private void findStuck(Set<Path> stalled, long elapsedMs) {
         pings.keySet().removeIf(replica -> {
@@ -77,12 +74,12 @@ final class StallWatch {
         }
     }
 
-    /** One question at a time to a replica. */
+    /** Keeps one ping at a time outstanding to a replica. */
     private static final class Ping {
         private volatile boolean answered = true;
         private long waitedMs;
 
-        /** Returns how long the open question has waited. */
+        /** Sends a new ping if the last one was answered. Returns how long the outstanding ping has waited. */
         long look(PartitionHandle replica, long elapsedMs) {
             if (answered) {
                 answered = false;
@@ -96,8 +93,8 @@ final class StallWatch {
     }
 
     /**
-     * The actors of a stalled directory may not get to the news that another replica leads, so their clients are sent away here. Returns
-     * the replicas that others wait for.
+     * Marks the replicas in stalled directories as superseded if another replica leads, because their blocked actors cannot handle that
+     * change. Returns the stalled replicas that share an ISR with others, leaders first.
      */
     private List<StallReport.Replica> giveWay(MetadataImage image, Set<Path> stalled) {
         List<StallReport.Replica> leaders = new ArrayList<>();
@@ -132,7 +129,7 @@ final class StallWatch {
         return unreachedFor(stallMs);
     }
 
-    /** The leaders that had not answered for so long at the last look. */
+    /** The leader nodes that had not answered for at least {@code ms} at the last check. */
     List<Integer> unreachedFor(long ms) {
         return unreachedMs.entrySet().stream()
                 .filter(leader -> leader.getValue() >= ms)

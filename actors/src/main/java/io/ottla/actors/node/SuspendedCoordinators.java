@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Ends the coordinators of leaders that send their clients away, and starts them again when those serve again. The replicas' actors
- * know of neither. Part of {@link SelfCheck}.
+ * Stops the coordinators of superseded or isolated leaders, and starts them again when those replicas serve again. The replicas' actors
+ * take no part in either step. Part of {@link SelfCheck}.
  */
 final class SuspendedCoordinators {
     private final PartitionEvents events;
@@ -24,7 +24,7 @@ final class SuspendedCoordinators {
         }
     }
 
-    /** Looks for those that serve again. A replica may have been elected anew just before it was suspended. */
+    /** Restarts the coordinators of replicas that lead again. That includes a replica that was re-elected just before it was suspended. */
     void resume() {
         suspended.removeIf(replica -> {
             PartitionView leading = replica.leadingView();

@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.Errors;
 public sealed interface AppendReply {
 
     /**
-     * The batch is in the log, and as safe as its acknowledgement asked for.
+     * The batch is in the log, and as durable as its {@code acks} require.
      *
      * @param baseOffset the offset of its first record
      * @param lastOffset the offset of its last record
@@ -20,15 +20,15 @@ public sealed interface AppendReply {
             implements AppendReply {}
 
     /**
-     * The batch was in the log already, since before its producer's last five batches, and is as safe as its acknowledgement asked for. Clients take
-     * DUPLICATE_SEQUENCE_NUMBER for a success whose offset is not known.
+     * The batch is a duplicate that is older than its producer's last five batches, and is as durable as its {@code acks} require. Clients
+     * treat DUPLICATE_SEQUENCE_NUMBER as a success with an unknown offset.
      *
      * @param logStartOffset the first offset of the log
      */
     record Repeated(long logStartOffset) implements AppendReply {}
 
     /**
-     * The batch was refused, or its safety is not known (REQUEST_TIMED_OUT, NOT_LEADER_OR_FOLLOWER).
+     * The batch was refused, or it is unknown whether it will be committed (REQUEST_TIMED_OUT, NOT_LEADER_OR_FOLLOWER).
      *
      * @param error the code for the client
      * @param message what was wrong with it, in words; empty when the code says it all
@@ -43,12 +43,12 @@ public sealed interface AppendReply {
         }
     }
 
-    /** Waits for the reply to an append, and may take the append back until the replica carries it out. */
+    /** A reply whose sender may withdraw the append until the replica claims it. */
     interface Withdrawable extends Reply<AppendReply> {
-        /** The actor takes the append. Returns false if it was withdrawn: its batches must not be read then. */
+        /** Claims the append for the actor. Returns false if it was withdrawn; its batches must not be read then. */
         boolean claim();
 
-        /** The log has the batches. Nobody reads them while the reply waits for followers or the disk. */
+        /** Reports that the batches are in the log. Their buffer is not read again while the reply waits for followers or an fsync. */
         void stored();
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The fetches that wait for a replica to grow. Thread-safe. Waiters are woken outside the lock. */
 final class DataWaiters {
-    /** Finished waiters count until they are removed. If no more than half as many wait at once, all fit. */
+    /** Finished waiters count towards this limit until they are pruned, so there is always room for half as many live ones. */
     static final int MAX_WAITING = 20_000;
 
     private final Supplier<@Nullable PartitionView> published;
@@ -28,7 +28,7 @@ final class DataWaiters {
     /**
      * Registers a waiter, or wakes it at once if it has something to read or the replica is unreadable.
      *
-     * @param timesOut whether the waiter has a time-out of its own, to which it is left beyond {@link #MAX_WAITING}
+     * @param timesOut whether the waiter has its own time-out. Beyond {@link #MAX_WAITING}, such a waiter is not queued and just times out
      */
     void add(Partition.AwaitData await, boolean timesOut) {
         if (!enqueueUnlessDue(await, timesOut)) {
@@ -50,7 +50,7 @@ final class DataWaiters {
         return true;
     }
 
-    /** Wakes and forgets those who have something to read in this view. */
+    /** Wakes and removes the waiters that have something to read in this view. */
     void wakeDue(PartitionView view) {
         wake(await -> isDue(await, view));
     }

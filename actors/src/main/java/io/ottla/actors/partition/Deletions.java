@@ -4,18 +4,18 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Deletions of records that wait for the followers to do the same. */
+/** The DeleteRecords requests that wait until the followers have moved their log start too. */
 final class Deletions {
-    /** More of them than this and the next is told to come again. */
+    /** Further requests get REQUEST_TIMED_OUT at once. */
     private static final int MAX_WAITING = 1_000;
 
     private final Map<Long, Partition.DeleteRecords> waiting = new HashMap<>();
     private long lastNumber;
 
-    /** Nobody waits any longer for this deletion. */
+    /** The request with this number has timed out. */
     record Overdue(long number) implements Partition.Internal {}
 
-    /** Waits until no replica has anything below the offset, for as long as the deletion may take. */
+    /** Holds the request until the low watermark reaches its offset, or it times out. */
     void await(ReplicaHost host, Partition.DeleteRecords deletion) {
         if (waiting.size() >= MAX_WAITING) {
             answer(deletion, Errors.REQUEST_TIMED_OUT, -1);
@@ -26,7 +26,7 @@ final class Deletions {
         host.tellAfter(deletion.patience().toMillis(), new Overdue(lastNumber));
     }
 
-    /** Answers those that are done everywhere: no replica has anything below the low watermark. */
+    /** Completes the requests whose offset the low watermark has reached. */
     void complete(long lowWatermark) {
         waiting.values().removeIf(deletion -> {
             boolean done = deletion.beforeOffset() <= lowWatermark;
@@ -37,7 +37,7 @@ final class Deletions {
         });
     }
 
-    /** Sends one away whose time is over. */
+    /** Answers REQUEST_TIMED_OUT if the request still waits. */
     void expire(Overdue overdue, long lowWatermark) {
         Partition.DeleteRecords deletion = waiting.remove(overdue.number());
         if (deletion != null) {
@@ -49,7 +49,7 @@ final class Deletions {
         return waiting.isEmpty();
     }
 
-    /** Sends everybody away. */
+    /** Fails all waiting requests with this error. */
     void refuse(Errors error) {
         waiting.values().forEach(deletion -> answer(deletion, error, -1));
         waiting.clear();

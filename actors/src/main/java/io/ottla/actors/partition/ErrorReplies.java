@@ -8,12 +8,12 @@ import org.apache.kafka.common.protocol.Errors;
 final class ErrorReplies {
     private ErrorReplies() {}
 
-    /** The replica does not lead: the client asks for the new leader and comes again. */
+    /** Answers NOT_LEADER_OR_FOLLOWER, so that the client looks up the leader and retries. */
     static void notLeader(Partition.Command command) {
         refuse(command, Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /** Whether the sender of this command can come again. */
+    /** Whether the sender of this command retries after a refusal. */
     static boolean canRefuse(Partition.Command command) {
         return command instanceof Partition.Append
                 || command instanceof Partition.AwaitData

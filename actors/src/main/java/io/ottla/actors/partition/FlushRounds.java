@@ -10,8 +10,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs the flushes that share an fsync of the write-ahead log. Its thread wakes when the partitions have ended their round, and wakes
- * theirs when it has ended its own. The queue holds at most one flush of each log. Thread-safe.
+ * Runs the flushes that share an fsync of the write-ahead log. The flush thread is woken once, when the partition actors have ended their
+ * round. It wakes their thread once, when it has run all queued flushes. The queue holds at most one flush of each log. Thread-safe.
  */
 public final class FlushRounds implements Executor {
     private final Queue<Runnable> flushes = new ConcurrentLinkedQueue<>();
@@ -19,7 +19,7 @@ public final class FlushRounds implements Executor {
     private final Executor thread;
     private final Runnable wake = this::wake;
 
-    /** Rounds on this single thread. */
+    /** Creates an executor that runs its rounds on this single thread. */
     public FlushRounds(Executor thread) {
         this.thread = thread;
     }

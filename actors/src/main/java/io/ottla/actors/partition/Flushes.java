@@ -11,15 +11,15 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fsyncs of a replica's log. An fsync never holds the replica: it goes on appending while one runs on another thread, and one
- * fsync serves everything appended before it began (safety rule R5).
+ * The fsyncs of a replica's log. An fsync runs on another thread, so the replica goes on appending meanwhile. One fsync covers everything
+ * that was appended before it began (safety rule R5).
  */
 final class Flushes {
     private final Replica replica;
     private final PartitionLog log;
     private boolean forcing;
 
-    /** Whether an fsync of the whole log has yet to begin, and whether the running one is such a one. */
+    /** Whether an fsync of the whole log is demanded and has not begun. {@code forcingOnDemand} is set while that fsync runs. */
     private boolean demanded;
 
     private boolean forcingOnDemand;
@@ -33,12 +33,12 @@ final class Flushes {
     record Forced(
             PartitionLog log, FlushTicket ticket, @Nullable Throwable failure) implements Partition.Internal {}
 
-    /** Where the records end that are as safe here as the topic asks for: on disk, or in the page cache. */
+    /** The offset below which records are as durable as the topic requires: fsynced, or else in the page cache. */
     long safeEnd() {
         return areAwaited() ? log.flushedOffset() : log.view().logEndOffset();
     }
 
-    /** Whether everything in the log is as safe here as the topic asks for, its start too, and no power failure can undo a cut. */
+    /** Whether all records and the log start are as durable as the topic requires, and no truncation or demand waits for an fsync. */
     boolean isSafe() {
         return safeEnd() >= log.view().logEndOffset()
                 && log.safeStart() >= log.view().logStartOffset()
@@ -47,12 +47,12 @@ final class Flushes {
                 && !forcingOnDemand;
     }
 
-    /** The log is not safe until all that it has now is forced, whatever the topic asks for. */
+    /** Demands an fsync of the whole log, whatever the topic requires. {@link #isSafe} is false until it has ended. */
     void demand() {
         demanded = true;
     }
 
-    /** Whether a truncation is not forced yet. */
+    /** Whether a truncation is not fsynced yet. */
     boolean awaitsCut() {
         return log.hasUnforcedCut();
     }
@@ -61,7 +61,7 @@ final class Flushes {
         return log.config().isDurable();
     }
 
-    /** Starts an fsync if none is running and one is due. After a failed one the next is always due, so that an idle log loses its warning. */
+    /** Starts an fsync if one is due and none is running. After a failure one is always due, so that an idle log's warning clears too. */
     void startIfDue() {
         long now = replica.nowMs();
         WorkWatch watch = replica.handle().work().flush();
@@ -84,13 +84,13 @@ final class Flushes {
     private void report(FlushTicket ticket, LogDirectory directory, @Nullable Throwable failure) {
         replica.host().tell(new Forced(log, ticket, failure));
         if (failure != null) {
-            // Whatever has become of the replica meanwhile, the disk may have failed.
+            // The disk may have failed, so check it even if the replica has moved or closed meanwhile.
             boolean unused = replica.suspect(directory, failure);
         }
     }
 
     /**
-     * Takes note of an fsync.
+     * Handles the end of an fsync.
      *
      * @throws StorageException if it failed: any error of an fsync makes the disk unusable (safety rule R7)
      */

@@ -8,11 +8,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a follower publishes of its fetching. Readable from any thread.
+ * The fetch status that a follower publishes. Readable from any thread.
  *
  * @param leader the node that it follows
- * @param feed knows what goes wrong on the way to the leader
- * @param trouble why it cannot use what the leader sends; null while it can
+ * @param feed reports failures of the connection and errors from the leader
+ * @param trouble why the follower cannot use the leader's responses; null while it can
  */
 record FollowerStatus(int leader, LeaderFeed feed, @Nullable FetchTrouble trouble) {
     Optional<StalledFollower> stalled(TopicPartition partition, long nowMs) {

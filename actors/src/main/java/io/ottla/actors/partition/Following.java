@@ -23,10 +23,11 @@ import org.slf4j.LoggerFactory;
 /**
  * A follower replica. It copies the leader's log byte for byte.
  *
- * <p>Fetching from an offset acknowledges everything below it, so with {@code flush.messages=1} the next fetch waits for the disk.
- * So it does after a cut, and before a move counts on the copy.
- * On a full disk it fetches without records, so that it still learns the watermark and the log start, by which its own segments are deleted.
- * If tiered storage has more than its whole log, it gives that log up.
+ * <p>Fetching from an offset acknowledges everything below it. So the next fetch waits for an fsync with {@code flush.messages=1}, after a
+ * truncation, and before a reassignment relies on this replica.
+ *
+ * <p>On a full disk, the follower fetches without records. It still learns the high watermark and the log start, which let it delete
+ * segments. If tiered storage then reaches beyond its log end, it drops its log and rebuilds.
  */
 final class Following extends OnlineReplica {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
@@ -35,21 +36,21 @@ final class Following extends OnlineReplica {
     private LeaderFeed feed = LeaderFeed.NONE;
     private Arrival arrival = new Arrival();
 
-    /** The role that the feed serves; null without a feed. */
+    /** The command for which the feed was opened; null without a feed. */
     private Partition.@Nullable Follow role;
 
-    /** Whether the leader waits for this replica to say where to go on, and that waits for the disk. */
+    /** Whether the next fetch is due but waits for an fsync. */
     private boolean owesFetch;
 
-    /** What the log was last aligned by, under this leader. */
+    /** The last remedy that was applied under this leader. */
     private @Nullable Remedy lastCut;
 
     /** Whether the log may have only the tail of a log that was tiered. */
     private boolean mayLackStart;
-    /** Whether this leader has had a record to compare the log's end with. */
+    /** Whether this leader has answered a fetch without finding a divergence. */
     private boolean isCompared;
 
-    /** Why the last that the leader sent could not be appended, or null; that is logged once. */
+    /** Why the leader's last batches could not be appended, or null. Only the first rejection in a row is logged. */
     private @Nullable String rejection;
 
     Following(Replica replica, ReplicaLog log, int leaderEpoch) {
@@ -97,7 +98,8 @@ final class Following extends OnlineReplica {
         }
         closeFeed();
         leaderEpoch = partition.leaderEpoch();
-        // Before the first fetch of this epoch, so that no leader has proposed the replica for the ISR.
+        // Drop damaged records before the first fetch of this epoch, when no leader can have proposed this replica for
+        // the ISR.
         Role after = guarded(() -> log.giveUpDamage(partition));
         if (after != this) {
             return after;
@@ -184,7 +186,7 @@ final class Following extends OnlineReplica {
         });
     }
 
-    /** The old log may be the only intact copy of its records (safety rule R11). */
+    /** Keeps an outdated log, and fetches again later. It may be the only intact copy of its records (safety rule R11). */
     private void keepOldLog(long leaderStart) {
         log.followLogStart(Math.min(leaderStart, log.view().highWatermark()));
         publish();
@@ -202,7 +204,10 @@ final class Following extends OnlineReplica {
                 : FollowerState.missedElection(role.partition(), replica.nodeId());
     }
 
-    /** Whether it waits for the leader's first answer, which has its log start. Until then it fetches as if its disk were full, so that it cannot join the ISR. */
+    /**
+     * Whether the follower waits for the leader's first response, which has the leader's log start. Until then it fetches as if its disk
+     * were full, so that it cannot join the ISR.
+     */
     private boolean awaitsStart() {
         return mayLackStart || FollowerState.mayStartTooLate(ownLog(), missedElection()) || hasVoidGaps();
     }
@@ -239,7 +244,7 @@ final class Following extends OnlineReplica {
                 : guarded(() -> heal(remedy));
     }
 
-    /** Undoes what the leader does not have; what is left may be less than was committed, where the leader's election was unclean. */
+    /** Removes the records that the leader does not have. After an unclean election, that may include committed records. */
     private void heal(Remedy remedy) {
         long endBefore = log.view().logEndOffset();
         OptionalLong contradicted = FollowerState.contradictedFrom(lastCut, remedy);
@@ -266,7 +271,7 @@ final class Following extends OnlineReplica {
                 log.view().logEndOffset());
         if (remedy instanceof Remedy.Nothing) {
             noteTrouble("cannot align the log with the leader's");
-            // A check of any segment rebuilds wrong leader epochs.
+            // The local leader epochs may be wrong. A check of any segment rebuilds them.
             replica.handle().work().suspect(log.view().localStartOffset());
             feed.fetchLater(position());
         } else {
@@ -275,7 +280,7 @@ final class Following extends OnlineReplica {
         }
     }
 
-    /** Publishes why the leader's answer was of no use; null if it was of use. */
+    /** Publishes why the leader's response was unusable; null clears the reason. */
     private void noteTrouble(@Nullable String reason) {
         FollowerStatus before = replica.handle().followerStatus();
         if (before != null && (reason != null || before.trouble() != null)) {
@@ -373,7 +378,7 @@ final class Following extends OnlineReplica {
             return rebuild(Rebuilding.UNTOLD);
         }
         publish();
-        // A deletion of records waits until the leader has heard of the new log start.
+        // Fetch if the log start has moved: a DeleteRecords request waits until the leader learns of that.
         return guarded(
                 owesFetch || log.view().logStartOffset() != startBefore
                         ? this::fetchOnceSafe

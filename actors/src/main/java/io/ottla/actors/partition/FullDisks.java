@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log directories of this node that are full. The first refused write tells all replicas in the directory, so that they leave their ISRs
- * (safety rule R7). The replicas of the services' topics may use the reserve, so they go on until a write of theirs is refused (R13).
- * Only full disks are measured. Thread-safe.
+ * Tracks which log directories of this node are full. The first refused write notifies all replicas in the directory, so that they leave
+ * their ISRs (safety rule R7). Replicas of {@code ServiceTopics} may use the disk reserve, so they go on until one of their own writes is
+ * refused (R13). Only full disks are measured. Thread-safe.
  */
 public final class FullDisks {
     private static final Logger LOG = LoggerFactory.getLogger(FullDisks.class);
@@ -25,7 +25,7 @@ public final class FullDisks {
     /** Every directory that has been full. */
     private final ConcurrentMap<LogDirectory, Watched> disks = new ConcurrentHashMap<>();
 
-    /** None is full yet; {@code replicas} is a live view of the node's replicas. */
+    /** {@code replicas} is a live view of the node's replicas. */
     FullDisks(Collection<PartitionHandle> replicas) {
         this.replicas = replicas;
     }
@@ -39,7 +39,7 @@ public final class FullDisks {
                 .toList();
     }
 
-    /** What stray logs take in a full directory, as last measured. */
+    /** The size of the stray logs in a full directory, as last measured. */
     public long strayBytes(Path directory) {
         return disks.values().stream()
                 .filter(disk -> disk.home.directory().path().equals(directory))
@@ -110,7 +110,7 @@ public final class FullDisks {
         }
 
         private synchronized void measured(long usableBytes, long totalBytes, long nowMs) {
-            // They need half of the reserve, which is a quarter of the margin.
+            // Service topics need only half of the reserve to be free, which is a quarter of the margin.
             if (roomOfServices.measured(4 * usableBytes, totalBytes, nowMs)) {
                 fullForServices = false;
                 tellReplicas();

@@ -4,7 +4,7 @@ import io.ottla.actors.partition.readers.DataWaiter;
 import io.ottla.actors.reply.Reply;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Passes on a replica's answer, or a refusal as soon as the replica sends its clients away (safety rules M11, M12). Thread-safe. */
+/** Passes on a replica's answer, or a refusal as soon as the replica is superseded or isolated (safety rules M11, M12). Thread-safe. */
 final class ImpatientReply<T> implements Reply<T>, DataWaiter {
     private final PartitionHandle replica;
     private final Reply<T> reply;
@@ -24,7 +24,10 @@ final class ImpatientReply<T> implements Reply<T>, DataWaiter {
         }
     }
 
-    /** It waits for an offset that never comes, so only a change of role wakes it. An actor without a view answers by itself. */
+    /**
+     * Waits for an offset that never comes, so that only a change of the replica's state wakes it. Without a view it does not wait: the
+     * actor then answers the command itself.
+     */
     @Override
     public void wake() {
         if (!finished() && replica.view() != null) {

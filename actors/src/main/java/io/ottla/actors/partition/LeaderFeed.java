@@ -15,22 +15,22 @@ public interface LeaderFeed {
     LeaderFeed NONE = new LeaderFeed() {
         @Override
         public void fetch(FetchFrom from) {
-            // Nobody to fetch from.
+            // There is no leader.
         }
 
         @Override
         public void fetchLater(FetchFrom from) {
-            // Nobody to fetch from.
+            // There is no leader.
         }
 
         @Override
         public void waitForDisk() {
-            // Nobody waits for this replica.
+            // No stream waits for this replica.
         }
 
         @Override
         public void close() {
-            // Nothing to give up.
+            // Nothing to close.
         }
     };
 
@@ -44,13 +44,13 @@ public interface LeaderFeed {
         return true;
     }
 
-    /** Fetches from here on; also tells the leader how far this replica is. */
+    /** Fetches from this position, which also acknowledges all lower offsets to the leader. */
     void fetch(FetchFrom from);
 
-    /** The same after a pause: what came before could not be used. */
+    /** Fetches from this position after a pause, because the last response was unusable. */
     void fetchLater(FetchFrom from);
 
-    /** What came before is appended, but this replica's disk takes its time: the other followers of the node need not wait. */
+    /** Reports that the last response is appended, but the next fetch waits for an fsync. The node's other followers need not wait for it. */
     void waitForDisk();
 
     /** Why fetches by this feed do not succeed; null while they do. Takes no lock. */
@@ -58,6 +58,6 @@ public interface LeaderFeed {
         return null;
     }
 
-    /** Fetches no more. What was fetched before may still arrive; its records must not be looked at any more. */
+    /** Stops fetching. An earlier response may still arrive, but its records must not be read. */
     void close();
 }

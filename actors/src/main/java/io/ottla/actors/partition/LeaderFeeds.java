@@ -6,19 +6,22 @@ import java.util.Map;
  * The streams of fetches from this node to the leaders on other nodes, one for each node. Usable from any thread.
  */
 public interface LeaderFeeds {
-    /** Of a node that is alone. */
+    /** Opens only empty feeds; for a node without peers. */
     LeaderFeeds NONE = (leader, leaderEpoch, follower) -> LeaderFeed.NONE;
 
     /**
-     * Takes a follower into the stream to its leader's node. It fetches once it has said from where.
+     * Adds a follower to the stream to its leader's node. Fetching begins with its first {@link LeaderFeed#fetch}.
      *
      * @param leader the node that leads
      * @param leaderEpoch the epoch it leads in
-     * @param follower whom to tell what the leader answers
+     * @param follower receives the leader's responses
      */
     LeaderFeed open(int leader, int leaderEpoch, PartitionHandle follower);
 
-    /** The leaders' nodes that owe an answer or cannot be connected to, each with the {@code Uptime} since then. Takes no lock. */
+    /**
+     * The leader nodes that have not answered a request or cannot be connected to, each with the {@code Uptime} at which that began. Takes
+     * no lock.
+     */
     default Map<Integer, Long> silentLeaders() {
         return Map.of();
     }

@@ -71,7 +71,7 @@ abstract class LeaderRole extends OnlineReplica {
         return onLogCommand(command);
     }
 
-    /** What is left was meant for an earlier role, or is a write to a mirror. */
+    /** Refuses any other command: it was meant for an earlier role, or is a write to a mirror. */
     @Override
     final Role onOther(Partition.Command command) {
         ErrorReplies.refuse(command, Errors.POLICY_VIOLATION);
@@ -87,7 +87,10 @@ abstract class LeaderRole extends OnlineReplica {
         });
     }
 
-    /** Producers that wait send nothing more, so only a timer ends the wait for a follower that hangs before it joins the ISR. */
+    /**
+     * Sets a timer while the high watermark waits for a follower outside the ISR, or a refused proposal is paused. If that follower hangs,
+     * nothing else ends the wait, because blocked producers send nothing more.
+     */
     final void watchOutsiders() {
         if (leadership.awaitsOutsider()) {
             advanceLater();
@@ -126,7 +129,10 @@ abstract class LeaderRole extends OnlineReplica {
         });
     }
 
-    /** A pointer that the log does not continue comes with a newer leader epoch, whose role follows. */
+    /**
+     * Steps down if the log does not continue the new tier pointer. Such a pointer comes with a newer leader epoch, whose role arrives
+     * next.
+     */
     private Role onConfigure(Partition.Configure configure) {
         log.configure(configure.settings());
         return TierAlignment.ofLeader(log.view(), log.tier(), List.of()) == TierAlignment.Need.NOTHING

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term as leader: follower progress, and the requests that wait for records to be committed. Every
- * change ends in {@link #progressed}, which publishes the view before it answers them.
+ * One term as leader: follower progress, and the requests that wait for records to be committed. Every change ends in {@link #progressed},
+ * which publishes the view before it answers those requests.
  */
 final class Leadership {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
@@ -49,7 +49,7 @@ final class Leadership {
         if (!mirrored) {
             log.startLeaderEpoch(partition.leaderEpoch());
         }
-        // Records that a recovery has found count only once they are forced, and no append may come to cause that.
+        // Recovered records count only once they are fsynced, and there may be no append to trigger that.
         log.flushes().startIfDue();
         LogView view = log.view();
         electedAtOffset = view.logEndOffset();
@@ -78,7 +78,7 @@ final class Leadership {
         return state.isHandingOver();
     }
 
-    /** The controller has decided anew, with this replica as leader. */
+    /** Applies new partition metadata in which this replica is still the leader. */
     void decided(PartitionImage partition) {
         if (partition.leaderEpoch() > leaderEpoch) {
             leaderEpoch = partition.leaderEpoch();
@@ -109,12 +109,12 @@ final class Leadership {
         return !state.enoughInSync() && pending.expire(replica.uptimeMs());
     }
 
-    /** How many appends are or were answered from here: one that fails after that must not be answered twice. */
+    /** Counts the appends whose reply this object has taken over. If such an append fails later, the caller must not answer it again. */
     long taken() {
         return taken;
     }
 
-    /** Something was appended. */
+    /** Records an append, and answers it once it is as durable as its {@code acks} require. */
     void appended(Partition.Append append, AppendResult.Appended appended) {
         log.flushes().startIfDue();
         state.appended(log.view().logEndOffset(), log.flushes().safeEnd(), replica.uptimeMs());
@@ -128,7 +128,7 @@ final class Leadership {
                         appended.logStartOffset()));
     }
 
-    /** Something was sent again that has been in the log for long; it need not be safe for that. */
+    /** Answers an old duplicate once the original is durable enough. Its age alone does not make it committed. */
     void repeated(Partition.Append append, AppendResult.Repeated repeated) {
         answerOnceSafe(append, repeated.below() - 1, new AppendReply.Repeated(repeated.logStartOffset()));
     }
@@ -148,7 +148,7 @@ final class Leadership {
         progressed();
     }
 
-    /** The disk has everything up to here. */
+    /** Handles the end of an fsync. */
     void forced(Flushes.Forced forced) {
         log.flushes().ended(forced);
         log.flushes().startIfDue();
@@ -161,7 +161,6 @@ final class Leadership {
         }
     }
 
-    /** A follower has fetched. */
     void fetched(Partition.FollowerFetched fetched) {
         if (fetched.leaderEpoch() != leaderEpoch) {
             return;
@@ -186,14 +185,13 @@ final class Leadership {
         progressed();
     }
 
-    /** A follower has ended its fetching. */
     void left(Partition.FollowerLeft left) {
         if (state.left(left.replica(), left.session(), replica.uptimeMs())) {
             progressed();
         }
     }
 
-    /** Time has gone by, brokers have come or gone, or the disk has filled up or has room again. */
+    /** Re-evaluates the ISR and the waiting requests: periodically, when brokers come or go, and when the disk fills up or has room again. */
     void check() {
         state.setRoom(replica.hasRoom());
         pending.expire(replica.uptimeMs());
@@ -204,12 +202,12 @@ final class Leadership {
         }
     }
 
-    /** Whether the watermark waits for a follower outside the ISR, or a refused proposal for its pause. */
+    /** Whether a timer is needed: the high watermark waits for a follower outside the ISR, or a refused proposal waits out its pause. */
     boolean awaitsOutsider() {
         return state.awaitsOutsider() || state.isPaused();
     }
 
-    /** Lets the watermark pass a follower outside the ISR that has had its time, and repeats a refused proposal. */
+    /** Lets the high watermark pass a follower that has not joined the ISR in time, and repeats a refused proposal. */
     void elapsed() {
         if (state.elapsed(replica.uptimeMs())) {
             progressed();
@@ -217,7 +215,7 @@ final class Leadership {
         propose(state.proposeAfterPause(replica.uptimeMs()));
     }
 
-    /** The controller has answered. */
+    /** Handles the controller's answer to an ISR proposal. */
     void answered(Partition.IsrAnswered answered) {
         if (state.answered(answered.change(), answered.error(), replica.uptimeMs())) {
             progressed();
@@ -270,17 +268,17 @@ final class Leadership {
         return state.lowWatermark(log.files().safeStart());
     }
 
-    /** Publishes where the log stands now, then answers everybody whose offset it has passed. */
+    /** Publishes the current view, then answers the appends that have become durable enough. */
     void progressed() {
         log.updateHighWatermark(state.highWatermark());
         LogView view = log.view();
-        // The controller keeps the start of a tiered log.
+        // The start of a tiered log is in the metadata, so a follower's own log start does not matter.
         state.setDeletedBelow(log.isTiered() ? 0 : view.logStartOffset());
         replica.publish(PartitionView.Role.LEADING, leaderEpoch, view, electedAtOffset);
         pending.complete(state.safeEnd(), state.highWatermark());
     }
 
-    /** Leads no more. What is in the log but not known to be safe is for the next leader to say. */
+    /** Ends the term, and fails all waiting requests. The next leader decides whether their uncommitted records survive. */
     void resign(Errors why) {
         pending.refuse(why);
         deletions.refuse(why);

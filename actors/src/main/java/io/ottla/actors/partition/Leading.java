@@ -88,7 +88,10 @@ final class Leading extends LeaderRole {
         return next == null ? this : next;
     }
 
-    /** Also notes the sequence number of a batch that failed verification, because its producer retries it. */
+    /**
+     * Refuses a batch that overtakes its producer's first one. A batch that failed verification is recorded too, because it will be
+     * retried.
+     */
     private Errors checkFirstSequence(Partition.Append append, TransactionCheck check, Errors verification) {
         RecordBatch batch =
                 log.knowsProducer(check.producerId()) ? null : append.records().firstBatch();
@@ -145,7 +148,8 @@ final class Leading extends LeaderRole {
         }
         Optional<RefusedBatches.Batch> behindRefused = log.behindRefused(append);
         if (behindRefused.isPresent() && !log.knowsProducer(behindRefused.get().producerId())) {
-            // The log takes any first sequence number, and the refused batch would then be out of order for ever.
+            // The log accepts any first sequence number. If it stored this batch, the refused one would be out of order
+            // forever.
             log.refuseForNow(append, BEHIND_REFUSED);
             return this;
         }
@@ -157,7 +161,7 @@ final class Leading extends LeaderRole {
         return write(append, transactional, behindRefused.isPresent());
     }
 
-    /** Safety rule T7. */
+    /** Whether the next record would get an offset that tiered storage is known to hold already (safety rule T7). */
     private boolean wouldAssignStoredOffset() {
         PartitionHandle.StoreAhead ahead = replica.handle().storeAhead();
         return ahead != null
@@ -190,7 +194,7 @@ final class Leading extends LeaderRole {
         return after;
     }
 
-    /** What a coordinator appends to a transaction, or to end it; a client's batch has been checked before. */
+    /** The transactional batch or marker in a coordinator's append. Empty for a client's append, which has been verified already. */
     private static Optional<RecordBatch> transactionalBatch(Partition.Append append) {
         return append.origin() != AppendOrigin.CLIENT
                 ? Optional.ofNullable(append.records().firstBatch()).filter(RecordBatch::isTransactional)

@@ -32,7 +32,7 @@ final class Mirroring extends LeaderRole {
                 : Optional.empty();
     }
 
-    /** Makes a pending cut before the leadership begins (safety rule L5). */
+    /** Applies a pending cut before the leadership begins (safety rule L5). */
     static Mirroring begin(Replica replica, ReplicaLog log, Partition.Lead lead) {
         TopicIdPartition id = replica.handle().id();
         long endBefore = log.view().logEndOffset();
@@ -111,7 +111,8 @@ final class Mirroring extends LeaderRole {
     @Override
     void advance() {
         if (log.flushes().awaitsCut()) {
-            // The cut must last before it is reported as made (safety rule L5). The end of its flush leads here again.
+            // The cut must be fsynced before it is reported as done (safety rule L5). The end of that fsync calls this
+            // method again.
             return;
         }
         long nowMs = replica.nowMs();

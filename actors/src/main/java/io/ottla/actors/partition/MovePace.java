@@ -7,9 +7,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** How fast replicas move between log directories: so many threads, and so many bytes a second for all of them. Any thread. */
+/** Throttles the moves of replicas between log directories, which share these threads and one rate limit. Thread-safe. */
 public final class MovePace {
-    /** Where a move has to wait for something else: room on the disk, or another look at the log. */
+    /** The delay when a move waits for something other than the rate: disk space, or a readable log. */
     private static final long LATER_MS = 500;
 
     private final Executor threads;
@@ -17,7 +17,7 @@ public final class MovePace {
     private final ByteRate rate = new ByteRate();
 
     /**
-     * A pace.
+     * Creates a throttle.
      *
      * @param threads do the copying, step by step
      * @param bytesPerSecond {@code replica.alter.log.dirs.io.max.bytes.per.second}, asked anew each time
@@ -27,7 +27,7 @@ public final class MovePace {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Runs the next step when what was copied so far allows it, at the rate of that moment. */
+    /** Runs the next step once the bytes copied so far are within the current rate limit. */
     void next(Runnable step) {
         long waitMs = waitMs();
         if (waitMs == 0) {
@@ -42,7 +42,7 @@ public final class MovePace {
         after(LATER_MS, step);
     }
 
-    /** Takes note of bytes that were copied. */
+    /** Counts copied bytes against the limit. */
     synchronized void moved(long bytes) {
         rate.moved(bytes, bytesPerSecond.getAsLong(), Uptime.ms());
     }

@@ -8,7 +8,7 @@ import io.ottla.actors.controller.state.balance.BalanceSettings;
 public final class MoveRates {
     private volatile Allowance allowance = Allowance.NONE;
 
-    /** The controller says how fast the moving partitions are written to. */
+    /** Sets the write rates of the moving partitions, as the controller reports them. They are added to the configured limit. */
     public void allow(Allowance latest) {
         allowance = latest;
     }

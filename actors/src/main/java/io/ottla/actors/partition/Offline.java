@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica whose disk failed, whose log is damaged, or that broke. It refuses everything with KAFKA_STORAGE_ERROR. Where the disk works, the log is opened
- * again after a pause, through recovery; a disk that failed is left alone until the node is started again.
+ * A replica whose disk failed, whose log is damaged, or whose role threw an exception. It refuses everything with KAFKA_STORAGE_ERROR. If
+ * the disk works, the log is reopened and recovered after a pause. A failed disk is not used until the node restarts.
  */
 final class Offline implements Role {
     private static final Logger LOG = LoggerFactory.getLogger(Offline.class);
@@ -18,7 +18,7 @@ final class Offline implements Role {
     private final Replica replica;
     private boolean mayOpenAgain;
 
-    /** A replica that was just lost; {@code openAgainMs} is how long it stays so, negative for as long as the node runs. */
+    /** Takes the replica offline for {@code openAgainMs}; a negative value means until the node restarts. */
     Offline(Replica replica, Throwable cause, long openAgainMs) {
         this.replica = replica;
         this.mayOpenAgain = openAgainMs >= 0;
@@ -33,14 +33,17 @@ final class Offline implements Role {
     /** The pause after a failure is over. */
     record OpenAgain() implements Partition.Internal {}
 
-    /** A replica that cannot use its log. Where the disk has failed all others that live on it go with it; a damaged log is its own failure. */
+    /**
+     * Takes a replica offline. If the cause is a failed disk, all other replicas in its directory go offline too; a damaged log affects no
+     * other.
+     */
     static Role because(Replica replica, Throwable cause) {
         replica.handle().retract();
         boolean diskFailed = replica.suspect(replica.home().directory(), cause);
         return new Offline(replica, cause, diskFailed ? -1 : replica.wanted().failed(cause, replica.uptimeMs()));
     }
 
-    /** Runs what touches the log; what fails takes the replica offline, not the node. */
+    /** Runs work on the log. An exception takes the replica offline, not the node. */
     static Role ifDiskFails(Replica replica, ReplicaLog log, Work work) {
         try {
             return work.run();
@@ -75,13 +78,13 @@ final class Offline implements Role {
         return offline;
     }
 
-    /** Lets go of a log that failed. */
+    /** Abandons a failed log, and takes the replica offline. */
     static Role withLog(Replica replica, ReplicaLog log, Throwable cause) {
         log.abandon();
         return because(replica, cause);
     }
 
-    /** Something that touches the log. */
+    /** Work on the log that returns the next role. */
     interface Work {
         Role run();
     }
@@ -124,7 +127,7 @@ final class Offline implements Role {
         return new RemovedReplica(replica.host(), Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /** A log that cannot be used goes all the same: another topic may get its name. */
+    /** Removes the log although it is unusable, because a new topic may need its folder name. */
     private Role onDelete(Partition.Delete delete) {
         boolean deleted = false;
         try {

@@ -117,7 +117,7 @@ abstract class OnlineReplica implements Role {
         });
     }
 
-    /** Answers a command that this role does not carry out: as a follower does, unless a leader overrides it. */
+    /** Refuses a command that this role does not handle, with NOT_LEADER_OR_FOLLOWER. Leaders override this. */
     Role onOther(Partition.Command command) {
         if (command instanceof Partition.Append append) {
             log.refuseForNow(append, AppendReply.Refused.of(Errors.NOT_LEADER_OR_FOLLOWER));

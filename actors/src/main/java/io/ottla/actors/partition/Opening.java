@@ -17,8 +17,8 @@ final class Opening implements Role {
     private static final int MAX_WAITING = 8_704;
 
     /**
-     * What clients may send ahead while a new log is opened: many connections with full pipelines. Their bytes are bounded where they
-     * are read. The rest of the queue is for what the node itself says, which must not get lost.
+     * The queue length up to which client commands are accepted; enough for many connections with full pipelines. Their bytes are bounded
+     * where they are read. The rest of the queue is reserved for the node's own commands, which must not be lost.
      */
     private static final int DATA_COMMANDS = 8_192;
 
@@ -29,7 +29,8 @@ final class Opening implements Role {
     Opening(Replica replica, PartitionActor.Settings settings, CompletionStage<?> folderIsFree) {
         this.replica = replica;
         this.settings = settings;
-        // Only a replica that has been offline knows its role here, so a read error that passes costs nothing.
+        // The role is known only when an offline replica reopens. So the first attempt never drops unreadable records,
+        // and a transient read error loses nothing.
         boolean salvages = replica.wanted().role().orElse(null) instanceof Partition.Follow follow
                 && Losses.mayCutUnreadable(follow.partition(), replica.nodeId());
         var unused = folderIsFree
@@ -75,7 +76,10 @@ final class Opening implements Role {
         return this;
     }
 
-    /** Where the log was open before and failed, the replica follows whom it has to; it never leads again in an epoch that it led in (safety rule R7). */
+    /**
+     * The first role after opening. After a failure the replica resumes following, but never leads again in the same epoch (safety rule
+     * R7).
+     */
     private Role goOn(ReplicaLog log) {
         Partition.Command role = replica.wanted().role().orElse(null);
         if (role instanceof Partition.Follow follow) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Partition {
     private Partition() {}
 
-    /** What a replica can be told. All of it is local to the node. */
+    /** A command for a replica. No command leaves the node. */
     public sealed interface Command
             permits Append,
                     Ping,
@@ -60,7 +60,7 @@ public final class Partition {
                     FailDisk,
                     Internal {}
 
-    /** What a replica tells itself: the results of work that waited for the disk. */
+    /** The commands that a replica sends to itself: timers, and the results of background work. */
     sealed interface Internal extends Command
             permits Opening.Opened,
                     Opening.OpenFailed,
@@ -86,8 +86,8 @@ public final class Partition {
      * @param records whole batches; the buffer belongs to the replica until it replies and is patched in place
      * @param requiredAcks 0 or 1: reply after the append; -1: reply once the high watermark has passed it
      * @param origin who wrote it
-     * @param leaderEpoch the epoch the writer believes in, or -1 for any (safety rule G1)
-     * @param check how to find out whether the transaction of a client's batch is open; null for no transaction, or to believe it
+     * @param leaderEpoch the leader epoch that the writer expects, or -1 for any (safety rule G1)
+     * @param check verifies that the transaction of a client's batch is open; null without a transaction, or to skip the verification
      * @param deadlineMs the {@code Uptime} at which the writer's request times out; {@link #NO_DEADLINE} for a writer that waits
      * @param reply takes the answer, always given, also for acks=0
      */
@@ -114,7 +114,7 @@ public final class Partition {
             this(records, requiredAcks, origin, leaderEpoch, check, NO_DEADLINE, reply);
         }
 
-        /** Batches that need no check of their transaction: of none, or of one that was {@link VerifyTransaction verified}. */
+        /** An append without verification: the batches are not transactional, or their transaction was {@link VerifyTransaction verified}. */
         public Append(
                 MemoryRecords records,
                 short requiredAcks,
@@ -124,13 +124,13 @@ public final class Partition {
             this(records, requiredAcks, origin, leaderEpoch, null, reply);
         }
 
-        /** A coordinator's batch, in an epoch that it leads in. */
+        /** A coordinator's append, which is valid only in this leader epoch. */
         public static Append ofCoordinator(
                 MemoryRecords records, short requiredAcks, int leaderEpoch, Reply<AppendReply> reply) {
             return new Append(records, requiredAcks, AppendOrigin.COORDINATOR, leaderEpoch, null, reply);
         }
 
-        /** The marker that ends a transaction, which must be of the next epoch where transactions end with one. */
+        /** The append of a transaction marker. With {@code ofNextEpoch}, the marker must carry the producer's next epoch. */
         public static Append ofMarker(
                 MemoryRecords marker, boolean ofNextEpoch, int leaderEpoch, Reply<AppendReply> reply) {
             AppendOrigin origin = ofNextEpoch ? AppendOrigin.NEXT_EPOCH_MARKER : AppendOrigin.COORDINATOR;
@@ -153,7 +153,7 @@ public final class Partition {
      * Moves the log start up (DeleteRecords).
      *
      * @param beforeOffset the new first offset; -1 for the high watermark
-     * @param patience how long to wait for the followers on brokers that serve to do the same
+     * @param patience how long to wait until the followers have moved their log start too
      */
     public record DeleteRecords(long beforeOffset, Duration patience, Reply<RecordsDeleted> reply) implements Command {}
 
@@ -168,7 +168,7 @@ public final class Partition {
 
     /** This replica is the leader of the partition as the controller decided it. */
     public record Lead(PartitionImage partition, Optional<MirrorImage> mirror) implements Command {
-        /** For a topic that has no part in a link. */
+        /** The command for a topic that is not part of a link. */
         public Lead(PartitionImage partition) {
             this(partition, Optional.empty());
         }
@@ -186,30 +186,30 @@ public final class Partition {
      */
     public record FromSource(SourceFeed feed, SourceAnswer answer, boolean followsCuts) implements Command {}
 
-    /** This replica follows the leader of the partition as the controller decided it, or nobody while there is none. */
+    /** This replica follows the leader that the metadata names, or waits while there is none. */
     public record Follow(PartitionImage partition) implements Command {}
 
     /**
-     * This replica must not lead any more, although it has not been told who does: its node is fenced, or a follower knows of a newer
-     * leader (safety rule M7).
+     * This replica must stop leading before it learns who leads: its node is fenced, or a follower has fetched with a newer leader epoch
+     * (safety rule M7).
      *
      * @param leaderEpoch the newest epoch that it must not lead in
      */
     public record StopLeading(int leaderEpoch) implements Command {}
 
-    /** Runs the reply once the replica has got to it, which is after its log has been opened. */
+    /** Runs the reply when the replica handles this command, which is only after its log has been opened. */
     public record Ping(Runnable reply) implements Command {}
 
     /**
      * What the leader answered to this replica's fetch.
      *
-     * @param feed the feed it came by; whatever comes by an earlier one is void
+     * @param feed the feed it came by; responses of an earlier feed are ignored
      * @param error NONE, OFFSET_OUT_OF_RANGE or OFFSET_MOVED_TO_TIERED_STORAGE
-     * @param diverging where the leader's log parts from this one, null where it does not
-     * @param records batches to append; their memory may be used until the feed is told where to go on
-     * @param highWatermark the leader's
-     * @param logStartOffset the leader's; its local start where the offset has moved to tiered storage
-     * @param replacedBelow the records that have replaced those of the batches' gaps lie below this offset
+     * @param diverging the leader's diverging epoch and its end offset; null if the logs do not diverge
+     * @param records batches to append; their memory is valid until the follower's next fetch
+     * @param highWatermark the leader's high watermark
+     * @param logStartOffset the leader's log start; its local log start with OFFSET_MOVED_TO_TIERED_STORAGE
+     * @param replacedBelow the newer records that superseded those compacted out of these batches all lie below this offset
      */
     public record FromLeader(
             LeaderFeed feed,
@@ -220,7 +220,7 @@ public final class Partition {
             long logStartOffset,
             long replacedBelow)
             implements Command {
-        /** From a leader that does not say how far its log is compacted. */
+        /** A response from a leader that does not say how far its log is compacted. */
         public FromLeader(
                 LeaderFeed feed,
                 Errors error,
@@ -240,13 +240,13 @@ public final class Partition {
     public record FollowerFetched(int leaderEpoch, FollowerFetch fetch) implements Command {}
 
     /**
-     * A follower does not fetch this partition any more, at least not in this session: its replica may be gone, though its broker serves.
+     * A follower has stopped fetching this partition in this session. Its replica may be gone although its broker is alive.
      *
-     * @param session which of its fetch sessions that was
+     * @param session the number of that fetch session
      */
     public record FollowerLeft(int replica, long session) implements Command {}
 
-    /** Looks whether followers lag, or may be in sync now. Sent now and then, and when brokers come and go. */
+    /** Checks which followers must leave or may join the ISR. Sent periodically, and when brokers come or go. */
     public record CheckFollowers() implements Command {}
 
     /** The replica's log directory has become full, or has room again. */
@@ -259,9 +259,9 @@ public final class Partition {
     public record Configure(PartitionActor.Settings settings) implements Command {}
 
     /**
-     * Gives up the replica and its files; {@code done} is told when the log has lost its name.
+     * Removes the replica and its files. {@code done} completes when the log's folder name is free again.
      *
-     * @param keepsFiles whether they stay for a while, under another name: metadata that does not name the replica may be an older one
+     * @param keepsFiles whether the files are kept for a while as a stray log, because the metadata that lacks the replica may be outdated
      */
     public record Delete(boolean keepsFiles, Reply<Boolean> done) implements Command {}
 
@@ -283,7 +283,7 @@ public final class Partition {
     public record ExpireProducers(long nowMs, long silenceMs) implements Command {}
 
     /**
-     * Moves the replica's log to another directory, while it goes on working; the one it lives in ends a move that is under way.
+     * Moves the replica's log to another directory while the replica keeps working. Naming its current directory cancels a move.
      *
      * @param found the copy that an earlier move has left there, if any
      * @param reply NONE when the move has begun
@@ -291,20 +291,23 @@ public final class Partition {
     public record Move(ReplicaLocation target, MovePace pace, Optional<FoundFuture> found, Reply<Errors> reply)
             implements Command {}
 
-    /** Makes a change that a check or a repair of the log asks for; false when it is void. */
+    /** Applies a change that a check or a repair of the log asks for. The reply is false if the change no longer applies. */
     public record ApplyRepair(RepairChange change, Reply<Boolean> reply) implements Command {}
 
-    /** The disk of a log directory failed: a replica in it is offline, a move to it ends. */
+    /** The disk of a log directory has failed. A replica in that directory goes offline, and a move to it ends. */
     public record FailDisk(LogDirectory directory, Throwable cause) implements Command {}
 
-    /** What a cleaner's thread asks of the replica: it alone may change the log. Also followers compact. */
+    /**
+     * The steps of a compaction that a cleaner's thread asks of the replica, because only the replica may change the log. Followers compact
+     * too.
+     */
     public sealed interface Compaction extends Command
             permits StartCompaction, ReplaceSegments, FinishCompaction, CompactionFailed {}
 
     /** Asks for a compaction to run; empty when the replica is in no state for one. */
     public record StartCompaction(long nowMs, Reply<Optional<LogCompaction>> reply) implements Compaction {}
 
-    /** Puts a compacted segment into the log; false when the compaction is void. */
+    /** Swaps a compacted segment into the log. The reply is false if the compaction is no longer valid. */
     public record ReplaceSegments(CompactedSegment compacted, Reply<Boolean> reply) implements Compaction {}
 
     /** A compaction has failed: perhaps because the disk did. */

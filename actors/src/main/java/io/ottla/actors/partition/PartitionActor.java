@@ -30,8 +30,9 @@ import scala.Option;
 /**
  * Makes the actor of one partition replica, which hands each command to a {@link ReplicaMachine}.
  *
- * <p>Runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that is moved to another
- * directory keeps its actor, which knows what it has proposed as leader. Its dispatcher hands its turns on to that directory's.
+ * <p>The actor runs on its log directory's dispatcher, where appending to the page cache is allowed (safety rule R5). A replica that moves
+ * to another directory keeps its actor, so that a leader's pending ISR proposal is not forgotten. The old dispatcher then forwards the
+ * actor's turns to the new directory's dispatcher.
  */
 public final class PartitionActor {
     private PartitionActor() {}
@@ -46,7 +47,7 @@ public final class PartitionActor {
      * @param folderIsFree completes when no other replica uses the log's folder: a topic may be made anew under its old name
      * @param threads where its disk work runs
      * @param replication how it reaches the partition's other replicas
-     * @param events told what becomes of it
+     * @param events receives its state changes
      * @param clock the time
      */
     public static Behavior<Partition.Command> create(
@@ -71,7 +72,7 @@ public final class PartitionActor {
      *
      * @param nodeId the node it is on
      * @param handle where it would publish
-     * @param any another home on the node, which it does not use
+     * @param any any location on the node, as a placeholder
      */
     public static Behavior<Partition.Command> createOffline(
             int nodeId,
@@ -102,15 +103,18 @@ public final class PartitionActor {
         });
     }
 
-    /** Has the replica's actor run on these threads from its next turn on. */
+    /** Makes the replica's actor run on these threads from its next turn on. */
     public static void moveTo(PartitionHandle replica, Executor threads) {
         replica.tell(new RunOn(threads));
     }
 
-    /** The mailbox takes this itself, so it needs no thread of the directory that the replica has left. */
+    /** The mailbox handles this when it is enqueued, so it needs no thread of the directory that the replica has left. */
     record RunOn(Executor threads) implements Partition.Internal {}
 
-    /** Hands a dispatcher's task on, if it is the turn of an actor that was {@link #moveTo moved}. Returns whether it was. */
+    /**
+     * Forwards a dispatcher's task to the new threads, if it is the turn of an actor that was {@link #moveTo moved}. Returns whether it
+     * did.
+     */
     public static boolean handOn(Runnable task) {
         Executor threads =
                 task instanceof akka.dispatch.Mailbox turn && turn.messageQueue() instanceof Commands commands
@@ -202,22 +206,22 @@ public final class PartitionActor {
 
     /** The settings of a topic and its brokers, as far as a replica needs them, and the partition's pointer into tiered storage. */
     public record Settings(LogConfig log, ReplicationRules rules, TierPointer tier) {
-        /** Of a partition that has nothing in tiered storage. */
+        /** The settings of a partition that has nothing in tiered storage. */
         public Settings(LogConfig log, ReplicationRules rules) {
             this(log, rules, TierPointer.NONE);
         }
     }
 
     /**
-     * The threads of a log directory for what waits for its disk.
+     * A log directory's threads for blocking disk work.
      *
      * @param disk recovery, deletion, reads of cold files
      * @param flushes fsyncs that acknowledgements wait for
-     * @param writeAhead those of them that share one fsync of the write-ahead log
+     * @param writeAhead the flushes that share one fsync of the write-ahead log
      * @param writeBack all other fsyncs, which may be large
      */
     public record DiskThreads(Executor disk, Executor flushes, Executor writeAhead, Executor writeBack) {
-        /** With one executor for all fsyncs. */
+        /** Uses one executor for all fsyncs. */
         public DiskThreads(Executor disk, Executor flushes) {
             this(disk, flushes, flushes, flushes);
         }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's handle for the rest of the node: its actor for commands, and its published view for reads.
  *
- * <p>Thread-safe. Only the partition actor changes what it shows.
+ * <p>Thread-safe. Only the partition actor publishes views. The node's self-check may mark the replica as superseded, isolated or stalled.
  */
 public final class PartitionHandle {
     private final TopicIdPartition id;
@@ -64,7 +64,7 @@ public final class PartitionHandle {
         this.id = id;
     }
 
-    /** The store has offsets below this end that the metadata does not know, until the pointer's history changes. */
+    /** Tiered storage has offsets below {@code end} that the metadata does not know. Valid while the tier pointer has this {@code history}. */
     public record StoreAhead(int history, long end) {}
 
     /** Tells a leader what a listing of the store has shown; null if the store is not ahead. From any thread. */
@@ -109,12 +109,12 @@ public final class PartitionHandle {
         return impatient;
     }
 
-    /** For a coordinator shard, of which a partition has one. */
+    /** Registers a waiter even if the queue is full. For a coordinator shard, of which a partition has only one. */
     void awaitWithoutTimeout(Partition.AwaitData await) {
         waiters.add(await, false);
     }
 
-    /** What the replica shows; null until its log is open. */
+    /** The published view; null while the log is not open. A superseded leader appears as a follower. */
     public @Nullable PartitionView view() {
         PartitionView current = view;
         return current != null && isSuperseded(current) ? current.resigned() : current;
@@ -132,8 +132,8 @@ public final class PartitionHandle {
     }
 
     /**
-     * Another replica leads in this epoch, and the actor may be waiting for its disk (safety rule M11). Readers see no leader here from
-     * now on. Returns whether they saw one until now. From one thread.
+     * Records that another replica leads in this epoch, which the actor cannot learn while it waits for its disk (safety rule M11). From
+     * now on, readers see no leader here. Returns whether they saw one until now. Call from one thread only.
      */
     public boolean supersede(int leaderEpoch) {
         PartitionView before = view();
@@ -145,7 +145,7 @@ public final class PartitionHandle {
         return before != null && isSuperseded(before);
     }
 
-    /** Whether another replica leads, and the actor has not got to that news. It may not even have opened its log. */
+    /** Whether another replica leads, and the actor has not handled that change yet. It may not even have opened its log. */
     public boolean isSuperseded() {
         PartitionView current = view;
         return current == null ? supersededBy >= 0 && !everFailed : current.leaderEpoch() < supersededBy;
@@ -155,7 +155,7 @@ public final class PartitionHandle {
         return published.leads() && published.leaderEpoch() < supersededBy;
     }
 
-    /** Whether this leader hears neither a controller nor its followers (safety rule M12). From one thread. */
+    /** Sets whether this leader hears from neither a controller nor its followers (safety rule M12). Call from one thread only. */
     public void setIsolated(boolean isIsolated) {
         if (isolated != isIsolated) {
             isolated = isIsolated;
@@ -163,7 +163,10 @@ public final class PartitionHandle {
         }
     }
 
-    /** Whether it takes no command in a stalled directory, while the node has one that is well (safety rule M11). From one thread. */
+    /**
+     * Sets whether the replica handles no commands in a stalled directory, while the node still has a healthy one (safety rule M11). Call
+     * from one thread only.
+     */
     public void setStalled(boolean isStalled) {
         int begun = stallsBegun;
         boolean begins = isStalled && !stalled;
@@ -173,7 +176,7 @@ public final class PartitionHandle {
         }
     }
 
-    /** What was {@link #setStalled set} last. */
+    /** Whether the replica is {@link #setStalled marked} as stalled. */
     public boolean isStalled() {
         return stalled;
     }
@@ -189,17 +192,20 @@ public final class PartitionHandle {
         return stalled || stallsBegun != mark;
     }
 
-    /** The batches that the node has refused for now. */
+    /** The batches that the node has refused with a retriable error. */
     RefusedBatches refusedBatches() {
         return refusedBatches;
     }
 
-    /** Whether it is superseded or isolated. Nobody should wait for it. */
+    /** Whether the replica is superseded or isolated. Requests should then fail at once instead of waiting for it. */
     public boolean sendsClientsAway() {
         return isolated || isSuperseded();
     }
 
-    /** For how long this follower's node has not fetched with this partition in its session; the largest long if it is in none. */
+    /**
+     * The time since the last request of the follower's fetch session that has this partition; {@link Long#MAX_VALUE} without such a
+     * session.
+     */
     public long followerSilenceMs(int follower, long nowMs) {
         long silenceMs = Long.MAX_VALUE;
         for (ViewListener listener : listeners) {
@@ -210,7 +216,7 @@ public final class PartitionHandle {
         return silenceMs;
     }
 
-    /** Whether this follower has said that its log starts behind the offset. Its retention may be ahead of its leader's. */
+    /** Whether this follower has reported a log start above the offset. Its retention may be ahead of its leader's. */
     public boolean followerHasDeleted(int follower, long offset) {
         return Arrays.stream(listeners)
                 .anyMatch(listener -> listener instanceof FollowerSession session
@@ -219,8 +225,8 @@ public final class PartitionHandle {
     }
 
     /**
-     * What of the log is due for compaction; empty when nothing is, or the topic is not compacted. Looks at sizes, and at the age of records only where
-     * the topic asks for it.
+     * The part of the log that is due for compaction; empty if none is, or the topic is not compacted. It looks at sizes, and at the age of
+     * records only if the topic's settings require that.
      */
     public Optional<Cleanable> dueForCompaction(long nowMs) {
         PartitionLog current = log;
@@ -245,7 +251,7 @@ public final class PartitionHandle {
         return Optional.ofNullable(log).map(PartitionLog::config);
     }
 
-    /** How the replica's background jobs fare. Whoever runs one reports here. */
+    /** The status of the replica's background jobs. Each job reports its outcome here. */
     public ReplicaWork work() {
         return work;
     }
@@ -260,14 +266,14 @@ public final class PartitionHandle {
         return directory;
     }
 
-    /** The log directories without which the replica stands still. */
+    /** The log directories whose stall would block this replica. */
     public Set<Path> neededDirectories() {
         Set<Path> needed = new HashSet<>(openingNeeds);
         Optional.ofNullable(directory).ifPresent(needed::add);
         return needed;
     }
 
-    /** The log cannot be opened before these directories have answered; none once it is open. */
+    /** Sets the directories that must respond before the log can be opened; empty once it is open. */
     public void setOpeningNeeds(Set<Path> directories) {
         openingNeeds = Set.copyOf(directories);
     }
@@ -275,8 +281,8 @@ public final class PartitionHandle {
     /**
      * A copy of the replica on its way to another log directory.
      *
-     * @param directory where to
-     * @param copied how far it has come; null before it has begun
+     * @param directory the target directory
+     * @param copied supplies the view of the copy, or null before copying has begun
      */
     public record Future(Path directory, Supplier<@Nullable LogView> copied) {}
 
@@ -309,14 +315,14 @@ public final class PartitionHandle {
         mailbox = target;
     }
 
-    /** Has the listener told of every view from now on: the present one may have been seen or not. */
+    /** Notifies the listener of every later view. It may or may not be notified of the current one. */
     public synchronized void listen(ViewListener listener) {
         ViewListener[] more = Arrays.copyOf(listeners, listeners.length + 1);
         more[listeners.length] = listener;
         listeners = more;
     }
 
-    /** Tells the listener no more, apart from what is under way. */
+    /** Removes the listener. A notification that is under way may still reach it. */
     public synchronized void unlisten(ViewListener listener) {
         listeners = Arrays.stream(listeners).filter(each -> each != listener).toArray(ViewListener[]::new);
     }
@@ -404,7 +410,7 @@ public final class PartitionHandle {
         log = null;
     }
 
-    /** Nothing can be read here any more. */
+    /** Removes the published view and wakes all readers. */
     void retract() {
         view = null;
         wakeReaders();

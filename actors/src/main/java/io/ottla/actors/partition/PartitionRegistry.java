@@ -38,7 +38,7 @@ public final class PartitionRegistry {
         return replicationBytesIn.sum();
     }
 
-    /** The followers that get nowhere, the longest stalled first. Takes no lock and sends no message. */
+    /** The stalled followers, the longest stalled first. Takes no lock and sends no message. */
     public List<StalledFollower> stalledFollowers() {
         long nowMs = Uptime.ms();
         List<StalledFollower> stalled = new ArrayList<>();
@@ -66,7 +66,7 @@ public final class PartitionRegistry {
         return fullDisks;
     }
 
-    /** The batches that the node has refused for now, also for replicas that it has yet to get. */
+    /** The batches that the node has refused with a retriable error, also for partitions of which it has no replica yet. */
     public RefusedBatches refusedBatches() {
         return refusedBatches;
     }

@@ -8,7 +8,7 @@ import io.ottla.storage.LogView;
  *
  * @param role what this replica is
  * @param leaderEpoch the epoch of the partition's leader
- * @param log the log as it stood when this was published; an offline replica shows an empty one
+ * @param log the log as it stood when this view was published
  * @param electedAtOffset where the log ended when the leader began this epoch, which the log of a mirror does not record
  */
 public record PartitionView(Role role, int leaderEpoch, LogView log, long electedAtOffset) {

@@ -7,9 +7,9 @@ import java.util.Iterator;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Appends that are in the log but not yet as safe as asked for, oldest first: those that wait for the high watermark, and those that
- * wait for this replica's own disk. They go on waiting while the ISR is below the minimum: a refusal would make the producer send
- * records again that are committed when the ISR recovers (safety rule R10).
+ * Appends that are in the log but not yet as durable as their {@code acks} require, oldest first. They wait for the high watermark or for
+ * this replica's own fsync. They go on waiting while the ISR is below the minimum: after a refusal, the producer would resend records that
+ * are committed when the ISR recovers (safety rule R10).
  *
  * <p>Bounded by the requests that connections may have in flight.
  */
@@ -20,7 +20,7 @@ final class PendingReplies {
     /**
      * One append.
      *
-     * @param lastOffset its last record, or one behind it where it is not remembered which that is
+     * @param lastOffset the offset of its last record, or an upper bound if that offset is no longer known
      * @param deadlineMs when its request times out
      */
     record Pending(long lastOffset, long deadlineMs, Reply<AppendReply> reply, AppendReply answer) {}
@@ -35,7 +35,7 @@ final class PendingReplies {
         forDisk.add(append);
     }
 
-    /** Answers all that are below the end that is safe on this replica, or below the high watermark. */
+    /** Answers the appends below this replica's safe end or below the high watermark, whichever they wait for. */
     void complete(long safeEnd, long highWatermark) {
         complete(forDisk, safeEnd);
         complete(forWatermark, highWatermark);
@@ -48,12 +48,11 @@ final class PendingReplies {
         }
     }
 
-    /** Whether anybody waits. */
     boolean isEmpty() {
         return forDisk.isEmpty() && forWatermark.isEmpty();
     }
 
-    /** Tells everybody that it will not be known here whether their append is safe. */
+    /** Fails all waiting appends, because this replica will not learn whether they are committed. */
     void refuse(Errors error) {
         refuse(forDisk, error);
         refuse(forWatermark, error);

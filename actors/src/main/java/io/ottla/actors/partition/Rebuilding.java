@@ -27,10 +27,10 @@ final class Rebuilding extends OnlineReplica {
 
     private static final long PATIENCE_MS = 30_000;
 
-    /** A follower that may as well copy from its leader waits less long for the store. */
+    /** A shorter time-out for a follower that can copy from its leader instead of the store. */
     private static final long SHORTCUT_PATIENCE_MS = 10_000;
 
-    /** The leader has not shown a need to rebuild. */
+    /** The value of {@code toldLeast} when no response of the leader has shown a need to rebuild. */
     static final long UNTOLD = -1;
 
     private final Partition.Command role;
@@ -40,7 +40,7 @@ final class Rebuilding extends OnlineReplica {
     private int requests;
     private boolean pausing;
 
-    /** What the store has told. The difference is null unless the log was compared. */
+    /** The store's answer. {@code difference} is null unless the log was compared with the store. */
     record Answer(Handover handover, @Nullable OptionalLong difference) {}
 
     /** The store has answered a request, or has failed to. */
@@ -49,7 +49,7 @@ final class Rebuilding extends OnlineReplica {
             int history,
             @Nullable Throwable failure) implements Partition.Internal {}
 
-    /** The store has had its time for the request of this number. */
+    /** The request to the store with this number has timed out. */
     record Overdue(Rebuilding asker, int request) implements Partition.Internal {}
 
     /** The pause after a failure is over. */
@@ -70,7 +70,7 @@ final class Rebuilding extends OnlineReplica {
     /**
      * Follows as soon as the log can.
      *
-     * @param toldLeast the lowest offset at which the leader's answer lets the log go on, or {@link #UNTOLD}
+     * @param toldLeast the lowest offset at which the log may continue according to the leader's response, or {@link #UNTOLD}
      */
     static Role beforeFollowing(Replica replica, ReplicaLog log, Partition.Follow follow, long toldLeast) {
         return new Rebuilding(replica, log, follow, follow.partition().leaderEpoch(), toldLeast).proceed();
@@ -209,7 +209,7 @@ final class Rebuilding extends OnlineReplica {
         return this;
     }
 
-    /** A follower asks its leader again, whose answer may be another by now. */
+    /** Retries after the pause. A follower whose own log needs no rebuild asks its leader again, whose response may have changed. */
     private Role afterPause() {
         pausing = false;
         Need own = role instanceof Partition.Follow ? log.tiered().needToFollow() : Need.WAIT;
@@ -232,7 +232,7 @@ final class Rebuilding extends OnlineReplica {
         return new Following(replica, log, leaderEpoch).fetchFrom((Partition.Follow) role);
     }
 
-    /** A newer role in the same epoch replaces this one too: it may have other replicas in sync. */
+    /** Newer metadata of the same leader epoch also replaces the pending role, because the ISR may have changed. */
     private Role onRole(PartitionImage partition, Function<Following, Role> begin) {
         if (partition.leaderEpoch() < leaderEpoch) {
             return this;
@@ -274,7 +274,7 @@ final class Rebuilding extends OnlineReplica {
         giveUpRequest();
     }
 
-    /** A future leader shows the epoch before its own, so that its followers wait and are not refused. */
+    /** A future leader publishes the previous leader epoch, so that its followers wait and are not refused. */
     @Override
     void publish() {
         LogView view = log.view();

@@ -25,7 +25,7 @@ final class Relocation {
         return move != null;
     }
 
-    /** Begins a move to another directory, or ends one where the replica lives there already. */
+    /** Begins a move to the target directory. If the replica is already there, it only cancels a move that is under way. */
     void begin(Partition.Move wanted) {
         LogDirectory target = wanted.target().directory();
         if (move != null && move.target().directory() != target) {
@@ -50,21 +50,22 @@ final class Relocation {
                         .orElseGet(() ->
                                 futures.create(id.topicPartition(), id.topicId(), config, source, replica.nowMs())));
         move = begun;
-        // What is compacted away while it is copied could come back: a key whose tombstone went before it was reached.
+        // Compaction pauses during the move. Otherwise it could remove a tombstone before it is copied, and the deleted
+        // key would come back.
         log.stopCompacting();
         replica.handle()
                 .movesTo(new PartitionHandle.Future(wanted.target().directory().path(), begun::copied));
         begun.goOn();
     }
 
-    /** The log was cut, and ends here now. */
+    /** Passes a truncation of the log on to the copy. */
     void cutTo(long endOffset) {
         if (move != null) {
             move.cutTo(endOffset);
         }
     }
 
-    /** The copy has come close. Returns whether the replica lives in the other directory now. */
+    /** Tries to switch to a copy that has nearly caught up. Returns whether the replica is now in the target directory. */
     boolean arrived(ReplicaMove.Arrived arrived) {
         if (arrived.move() != move) {
             arrived.move().goOn();
@@ -83,7 +84,7 @@ final class Relocation {
         return false;
     }
 
-    /** The log cannot be read. It is checked, which it cannot be during a move. */
+    /** Ends a move that cannot read the log, and requests a check of the log. No check can run during a move. */
     void failed(ReplicaMove.Failed failed) {
         if (failed.move() == move) {
             ended();
@@ -95,7 +96,7 @@ final class Relocation {
         PartitionLog old = log.files();
         ReplicaLocation from = replica.home();
         log.switchTo(moved);
-        // This waits for the old disk, so the replica counts as living there until it returns.
+        // Deleting blocks on the old disk, so the replica counts as being in the old directory until the call returns.
         Optional<StorageException> failure = delete(old, from);
         replica.moveTo(target);
         ended();
@@ -116,7 +117,7 @@ final class Relocation {
         }
     }
 
-    /** Whether this is the directory that the replica lives in; a move to a directory that has failed ends. */
+    /** Returns whether the replica is in the failed directory. Also suspends a move whose target is that directory. */
     boolean livesIn(LogDirectory failed) {
         if (move != null && move.target().directory() == failed) {
             suspend();

@@ -25,7 +25,7 @@ final class RemovedReplica implements Role {
         host.tellAfter(QUIET_MS, new Quiet());
     }
 
-    /** Does the last thing with the log and answers, also where it fails: nobody may wait for ever for a replica to close. */
+    /** Runs {@code last}, which closes or deletes the log. Completes {@code done} even if that fails, so that no caller waits forever. */
     static Role after(Runnable last, Reply<Boolean> done, Replica replica, ReplicaLog log, Errors why) {
         boolean isDone = false;
         try {

@@ -16,10 +16,10 @@ import org.apache.kafka.common.TopicIdPartition;
  *
  * @param nodeId the node it is on
  * @param handle what the rest of the node sees of it
- * @param wanted what the node last wanted of it
+ * @param wanted the settings and the role that the node last requested
  * @param at where it lives, which changes when it is moved
  * @param replication how it reaches the partition's other replicas
- * @param events told what becomes of the replica
+ * @param events receives its state changes
  * @param host its time, timers and threads
  */
 record Replica(
@@ -54,7 +54,7 @@ record Replica(
         host.runInBackground(home().threads().disk(), delayMs, job);
     }
 
-    /** Where files are forced: apart from the others, so that a recovery never delays an acknowledgement. */
+    /** The threads for an fsync. They are separate from the disk threads, so that a recovery never delays an acknowledgement. */
     Executor flushes(FlushTicket ticket, boolean awaited) {
         if (ticket.isWrittenAhead()) {
             return home().threads().writeAhead();
@@ -62,7 +62,7 @@ record Replica(
         return awaited ? home().threads().flushes() : home().threads().writeBack();
     }
 
-    /** Something went wrong in this directory: the node is told if that is the disk's failure, and not only that of one log. */
+    /** Checks whether the failure is the disk's and not just one log's. If so, reports the directory as failed and returns true. */
     boolean suspect(LogDirectory directory, Throwable failure) {
         boolean failed = directory.isFailedBy(failure);
         if (failed) {
@@ -100,7 +100,7 @@ record Replica(
         return host.uptimeMs();
     }
 
-    /** With {@code salvages} the log gives up what cannot be read. */
+    /** Opens the log. With {@code salvages}, its recovery drops what it cannot read. */
     PartitionLog open(LogConfig config, boolean salvages) {
         LogDirectory directory = home().directory();
         TopicIdPartition id = handle.id();

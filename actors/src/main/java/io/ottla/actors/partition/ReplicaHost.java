@@ -7,7 +7,7 @@ public interface ReplicaHost {
     /** The time of day, in milliseconds since 1970. */
     long wallMs();
 
-    /** Milliseconds that never fall, for periods. */
+    /** A monotonic time in milliseconds, for measuring durations. */
     long uptimeMs();
 
     /** Queues a command for the replica, behind those that wait already. */

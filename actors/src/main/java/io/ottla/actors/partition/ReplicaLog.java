@@ -50,7 +50,7 @@ final class ReplicaLog implements MirrorLog {
     private final LogDecisions decisions;
     private final FirstCopy firstCopy = new FirstCopy();
 
-    /** Whether it is durable whatever its topic's settings say; see {@link ServiceTransactions}. */
+    /** Whether every append is fsynced, whatever the topic's settings say; see {@link ServiceTransactions}. */
     private boolean hasServiceTransactions;
 
     ReplicaLog(Replica replica, PartitionLog log, PartitionActor.Settings settings) {
@@ -134,7 +134,7 @@ final class ReplicaLog implements MirrorLog {
                 hasServiceTransactions ? config().toBuilder().flushMessages(1).build() : config());
     }
 
-    /** Refuses an append with a retriable error, and remembers that for the batch behind it. */
+    /** Refuses an append with a retriable error, and remembers the refusal for the producer's next batch. */
     void refuseForNow(Partition.Append append, AppendReply.Refused refusal) {
         sequenced(append)
                 .ifPresent(
@@ -169,7 +169,10 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
-    /** Cuts a follower's log where it differs from its leader's. Only one that no election counts on may give up more. */
+    /**
+     * Truncates a follower's log where it diverges from its leader's. If the follower has missed an unclean election and the truncation
+     * could lose compacted keys, the whole log is set aside instead. Only a replica outside the ISR and the ELR may do that.
+     */
     void alignAt(long offset, boolean missedElection) {
         if (missedElection && offset < committedTo() && log.cuts().mayLoseKeys(offset)) {
             setAside(
@@ -188,7 +191,7 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
-    /** Cuts records that the leader has sent itself, so none is set aside. */
+    /** Truncates records that the current leader has sent itself, so none is set aside. */
     void discardFrom(long offset) {
         log.truncateTo(offset);
         cutCopy();
@@ -202,7 +205,7 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
-    /** Up to where the log may have committed records, which no cut destroys (safety rule R12). */
+    /** The offset below which records may be committed. A truncation sets those aside instead of deleting them (safety rule R12). */
     long committedTo() {
         FollowerLogView own = new FollowerLogView(log.view());
         return replica.wanted().role().orElse(null) instanceof Partition.Follow follow
@@ -211,7 +214,7 @@ final class ReplicaLog implements MirrorLog {
                 : log.view().highWatermark();
     }
 
-    /** Deletes the log, of which the leader has all and more, to copy it from this offset on. */
+    /** Deletes the log, to copy it again from this offset. The leader has all of its records, and more. */
     void copyAgainFrom(long offset) {
         forgetAge();
         log.truncateFullyAndStartAt(offset);
@@ -219,7 +222,7 @@ final class ReplicaLog implements MirrorLog {
         cutCopy();
     }
 
-    /** Takes note of the controller's newest decision, before the role acts on it. */
+    /** Records the newest partition metadata, before the role acts on it. */
     void decided(PartitionImage partition) {
         decisions.decided(partition, this::age, replica.handle().work().wholeSource());
         if (partition.hasLeader() && !isOutdated(partition)) {
@@ -244,7 +247,7 @@ final class ReplicaLog implements MirrorLog {
         replica.handle().work().awaitsProofBelow(ReplicaWork.NO_PROOF);
     }
 
-    /** Whether these batches would make it give the log up, and their leader has not yet shown that it has all records intact. */
+    /** Whether these batches show that the log is outdated, but their leader has not yet proved that it can serve all records intact. */
     boolean awaitsProof(PartitionImage partition, Partition.FromLeader answer) {
         ReplicaWork work = replica.handle().work();
         if (work.awaitsProofBelow() != ReplicaWork.NO_PROOF && !isOutdated(partition)) {
@@ -255,13 +258,17 @@ final class ReplicaLog implements MirrorLog {
                 && Losses.isCompacted(answer.records(), log.view().logEndOffset())
                 && work.wholeSource() != partition.leader();
         if (awaits) {
-            // The leader serves nothing above its watermark, which may be waiting for this replica.
+            // The proof ends at the leader's high watermark. The leader serves nothing above it, and it may be waiting
+            // for this replica.
             work.awaitsProofBelow(answer.highWatermark());
         }
         return awaits;
     }
 
-    /** Gives the log up if these batches of its leader show that it may have missed deletions. Returns whether it did. */
+    /**
+     * Drops the log if the leader's batches show that it may have missed tombstones. Returns whether it did. Otherwise it records the
+     * compaction gaps in the batches.
+     */
     boolean giveUpIfOutdated(PartitionImage partition, Partition.FromLeader answer) {
         if (!config().isCompacted()) {
             return false;
@@ -276,7 +283,8 @@ final class ReplicaLog implements MirrorLog {
             copyAgainFrom(start);
             return true;
         }
-        // After a crash of all replicas the leader's watermark is an old one, and does not tell who has caught up.
+        // The high watermark is no part of this test: after a crash of all replicas it is stale, and does not show who
+        // has caught up.
         if (isOutdated(partition) && Losses.isCompacted(batches, end)) {
             setAside(
                     "the log is older than delete.retention.ms, and its leader has compacted what follows it, so it is copied again",
@@ -289,7 +297,7 @@ final class ReplicaLog implements MirrorLog {
         return false;
     }
 
-    /** Whether an unclean election has come before the copy of this compacted log was whole. */
+    /** Whether an unclean election happened while the copy of this compacted log still lacked keys. */
     boolean hasVoidGaps(PartitionImage partition) {
         return log.view()
                 .openGaps()
@@ -297,14 +305,14 @@ final class ReplicaLog implements MirrorLog {
                 .isPresent();
     }
 
-    /** For a log that its leader has found to be the beginning of its own, before the replica can join the ISR. */
+    /** Sets aside a log that {@link #hasVoidGaps}. Called once the leader has found no divergence, and before the replica can join the ISR. */
     void giveUpVoidGaps() {
         setAside(
                 "an unclean election has come before the copy of this compacted log was whole, so it is copied again",
                 false);
     }
 
-    /** Gives up as much of a damaged log as the controller's decision allows (safety rule R11). */
+    /** Drops as much of a damaged log as the partition metadata allows (safety rule R11). */
     void giveUpDamage(PartitionImage partition) {
         if (log.view().holes().isEmpty()) {
             return;
@@ -324,7 +332,10 @@ final class ReplicaLog implements MirrorLog {
         }
     }
 
-    /** Makes a change that a check or a repair asks for. What a failed disk cannot read is no damage of this log (safety rule R11). */
+    /**
+     * Applies a change from a check or a repair. A read error of a failed disk must not be recorded as damage of this log (safety rule
+     * R11).
+     */
     boolean applyRepair(RepairChange change) {
         if (change.findsDamage() && !replica.home().directory().works()) {
             throw new StorageException(log.directory() + ": reads fail, and so does a probe of the disk");
@@ -354,7 +365,7 @@ final class ReplicaLog implements MirrorLog {
         if (!isTiered()) {
             log.advanceLogStart(offset);
         } else if (shown != null && offset > log.view().logStartOffset()) {
-            // It must last under every leader, so the controller commits it (safety rule T6).
+            // A tiered log's start must survive leader changes, so the controller commits it (safety rule T6).
             replica.replication().tiering().advance(replica.handle().id(), shown.leaderEpoch(), offset);
         }
     }
@@ -417,7 +428,7 @@ final class ReplicaLog implements MirrorLog {
         log.expireProducers(expire.nowMs(), expire.silenceMs());
     }
 
-    /** Does one step of a compaction, and answers. One that began before a move of the log is void. */
+    /** Runs one step of a compaction, and answers. A compaction that began before a move of the log is rejected. */
     void compact(Partition.Compaction step) {
         boolean valid = compacting && !relocation.isUnderWay();
         if (step instanceof Partition.StartCompaction start) {
@@ -437,13 +448,13 @@ final class ReplicaLog implements MirrorLog {
         }
     }
 
-    /** Voids a compaction that is under way. None begins until the log is offered again. */
+    /** Invalidates a running compaction. No new one begins until the log is offered for compaction again. */
     void stopCompacting() {
         compacting = false;
         replica.handle().withdrawFromCompaction();
     }
 
-    /** Takes the log's folder out of sight at once, and deletes its files on a disk thread unless they are kept for a while. */
+    /** Renames the log's folder at once. Its files are deleted on a disk thread, or with {@code keepsFiles} kept for a while as a stray log. */
     void delete(boolean keepsFiles) {
         relocation.cancel();
         stopCompacting();
@@ -464,7 +475,7 @@ final class ReplicaLog implements MirrorLog {
         log.close();
     }
 
-    /** Lets go of a log whose disk failed. */
+    /** Releases a log whose disk failed. */
     void abandon() {
         relocation.cancel();
         stopCompacting();

@@ -56,7 +56,7 @@ public final class ReplicaMachine {
         return new ReplicaMachine(handle, new Offline(replica, cause, -1));
     }
 
-    /** Carries out a command. Returns false once the replica is removed and nobody sends to it any more. */
+    /** Carries out a command. Returns false once the replica is removed and has been idle for a while, so that its actor can stop. */
     public boolean receive(Partition.Command command) {
         role = role.receive(command);
         return !(role instanceof RemovedReplica removed && removed.isQuiet());

@@ -49,7 +49,7 @@ final class ReplicaMove {
     }
 
     /**
-     * A move.
+     * Creates a move, which starts with {@link #goOn}.
      *
      * @param begin makes the copy; run on a thread of the pace
      */
@@ -60,7 +60,7 @@ final class ReplicaMove {
         this.begin = begin;
     }
 
-    /** The copy has everything that the log had a moment ago, on its disk. */
+    /** The copy has caught up with a recent view of the log, and is fsynced. */
     record Arrived(ReplicaMove move, FutureLog copy) implements Partition.Internal {}
 
     /** The move has ended, because the log cannot be read at this offset. */
@@ -77,27 +77,27 @@ final class ReplicaMove {
         return begun == null ? null : begun.view();
     }
 
-    /** Copies what there is now, and what comes. */
+    /** Schedules the next step of copying. */
     void goOn() {
         pace.next(this::step);
     }
 
     /**
-     * The log was cut and ends here now. To be told after the cut, before anything is appended again; what is being read of it at that
-     * moment is noticed by the reader.
+     * Records that the log was truncated to this offset. Call it after the truncation and before the next append. A read that overlaps the
+     * truncation detects it by itself.
      */
     void cutTo(long endOffset) {
         cut.accumulateAndGet(endOffset, Math::min);
     }
 
-    /** Copies no more; the copy stays for the next start of the node, unless it goes already. */
+    /** Stops copying. The copy is kept for the next start of the node, unless the move is already cancelled. */
     void suspend() {
         if (state == State.GOING_ON) {
             state = State.SUSPENDED;
         }
     }
 
-    /** Copies no more, and deletes what there is with the next step. */
+    /** Stops copying. The next step deletes the copy. */
     void cancel() {
         state = State.CANCELLED;
     }
@@ -108,8 +108,8 @@ final class ReplicaMove {
     }
 
     /**
-     * Copies what has come since, and makes the copy the replica's log. Empty when too much has come, so that the move has to {@link #goOn},
-     * or when the move {@link #isOver}. On the replica's thread, to which the copy belongs meanwhile.
+     * Copies the records appended since {@link Arrived}, and makes the copy the replica's log. Returns empty if too many were appended, so
+     * that the move must {@link #goOn}, or if the move {@link #isOver}. Runs on the replica's thread, which owns the copy meanwhile.
      */
     Optional<PartitionLog> arrive(FutureLog arrived, PartitionLog log) {
         LogView source = log.view();
@@ -149,7 +149,10 @@ final class ReplicaMove {
         }
     }
 
-    /** The copy cannot go on; the replica stays where it is. A copy that is damaged goes; one whose disk failed is left to the next start. */
+    /**
+     * Ends the move after a failure in the target directory; the replica stays where it is. A damaged copy is deleted. A copy on a failed
+     * disk is left for the next start.
+     */
     void targetFailed(StorageException failure) {
         LOG.error(
                 "{}: cannot be moved to {}",
@@ -229,7 +232,7 @@ final class ReplicaMove {
         }
         pace.moved(copied);
         if (copied == 0) {
-            // The disk is full, or the log has been cut: the next step sees what there is then.
+            // The target disk is full, or the log was truncated. The next step looks again.
             pace.later(this::step);
         } else {
             pace.next(this::step);

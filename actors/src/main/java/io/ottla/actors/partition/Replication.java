@@ -8,11 +8,11 @@ import java.util.function.Consumer;
  * How a replica reaches the others of its partition.
  *
  * @param leaders the feeds from the leaders it follows
- * @param proposals to the controller, of who is in sync
+ * @param proposals sends ISR proposals to the controller
  * @param brokers what is known of the brokers that its followers are on
- * @param sources to the clusters that mirrors copy
- * @param reports to the controller, of the state of mirrors
- * @param tiering to tiered storage
+ * @param sources the feeds from the clusters that mirrors copy
+ * @param reports sends the state of mirrors to the controller
+ * @param tiering the access to tiered storage
  */
 public record Replication(
         LeaderFeeds leaders,
@@ -21,7 +21,7 @@ public record Replication(
         SourceFeeds sources,
         Consumer<MirrorReport> reports,
         Tiering tiering) {
-    /** Of a node that is alone. */
+    /** The replication of a node without peers. */
     public static final Replication ALONE = new Replication(LeaderFeeds.NONE, IsrProposals.NONE, new Brokers() {
         @Override
         public boolean mayBeInSync(int brokerId, long brokerEpoch) {

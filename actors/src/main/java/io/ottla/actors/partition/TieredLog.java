@@ -40,7 +40,7 @@ final class TieredLog {
         }
     }
 
-    /** The pointer is about to become this one. */
+    /** Call before the tier pointer changes to {@code next}. */
     void pointerMoves(TierPointer next) {
         adoption = adoption.moved(log.tier(), next, log.view());
     }
@@ -50,7 +50,7 @@ final class TieredLog {
         adoption = Adoption.NONE;
     }
 
-    /** Whether neither retention nor a trim may take records yet. */
+    /** Whether retention and trimming must not delete records yet. */
     boolean holdsRecords() {
         return adoption.holdsRecords();
     }
@@ -61,7 +61,10 @@ final class TieredLog {
         return adoption.need(need == Need.NOTHING && mayContradict(lead) ? Need.MARKERS : need);
     }
 
-    /** A leader that this log has not followed may have ended one of its transactions in the other way, and copied it. */
+    /**
+     * Whether the store may contradict a marker of this log. After an unclean election, a leader that this log never followed may have
+     * ended the same transaction with the opposite outcome, and uploaded that.
+     */
     private boolean mayContradict(Partition.Lead lead) {
         PartitionImage partition = lead.partition();
         return partition.uncleanEpoch() > 0
@@ -77,7 +80,7 @@ final class TieredLog {
                         .isEmpty();
     }
 
-    /** Whether the log has a marker that the store's outcome of its transaction forbids. */
+    /** Whether the log has a marker that contradicts its transaction's outcome in the store. */
     boolean contradicts(Partition.Lead lead, Handover atEnd) {
         long end = atEnd.offset();
         return mayContradict(lead)

@@ -41,13 +41,13 @@ public interface Tiering {
     /** Reads the records that this pointer commits. */
     RemoteLog records(TopicIdPartition partition, TierPointer pointer);
 
-    /** Loads the handover at the first end of an entry that is at or above this offset. Completing the future gives the attempt up. */
+    /** Loads the handover at the first end of a stored entry at or above this offset. Completing the future cancels the attempt. */
     CompletableFuture<Handover> handover(TopicIdPartition partition, TierPointer pointer, long leastOffset);
 
-    /** The first offset at which the log has another record than the store. Completing the future gives the attempt up. */
+    /** Finds the first offset at which the log and the store have different records. Completing the future cancels the attempt. */
     CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log);
 
-    /** Has the controller raise the log start, for as long as this node leads in the epoch. The new pointer comes with the metadata. */
+    /** Asks the controller to raise the log start, for as long as this node leads in the epoch. The new pointer arrives with the metadata. */
     void advance(TopicIdPartition partition, int leaderEpoch, long start);
 
     /** Whether a new follower begins at the store's end, and not at the leader's first local segment (KIP-1023). */

@@ -14,7 +14,7 @@ final class Wanted {
     private static final Backoff BACKOFF = new Backoff(500, 60_000);
     private static final Backoff REBUILD_BACKOFF = new Backoff(250, 10_000);
 
-    /** What worked for so long has no failures behind it. */
+    /** After this long without a failure, the failure count and the back-off are reset. */
     private static final long FORGIVEN_AFTER_MS = 3_600_000;
 
     private PartitionActor.@Nullable Settings settings;
@@ -24,7 +24,7 @@ final class Wanted {
     private long failedAtMs;
     private long rebuildPauseMs;
 
-    /** Takes note of settings, and of roles. */
+    /** Remembers the command if it carries settings or a role. */
     void note(Partition.Command command) {
         if (command instanceof Partition.Configure configure) {
             settings = configure.settings();

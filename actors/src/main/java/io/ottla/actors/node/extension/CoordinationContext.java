@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * What a node's coordinators and its tiered storage are made of.
+ * The dependencies of a node's coordinators and its tiered storage.
  *
  * @param node the node, as its streams to other nodes see it
  * @param diskReads gives the threads that replay a partition's log

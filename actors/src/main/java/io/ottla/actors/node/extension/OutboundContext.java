@@ -16,9 +16,9 @@ import java.util.function.Supplier;
  * @param nodeId the node they belong to
  * @param metadata tells where the other nodes are
  * @param settings its settings with the dynamic ones applied; ask anew each time
- * @param connectionLost told the number of a node when the connection to it breaks, or cannot be made
+ * @param connectionLost called with a node's id when the connection to it breaks or cannot be made
  * @param moveRates limits the copying for the balancer and for decommissions
- * @param steadyMs milliseconds of a clock that does not jump when somebody sets the time: pauses and time-outs are measured by it
+ * @param steadyMs a monotonic clock in milliseconds, for pauses and time-outs
  */
 public record OutboundContext(
         ActorSystem<?> system,

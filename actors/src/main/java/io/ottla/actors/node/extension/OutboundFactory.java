@@ -1,9 +1,9 @@
 package io.ottla.actors.node.extension;
 
-/** Makes a node's streams to other nodes; named here, and made where the Kafka protocol is spoken. */
+/** Makes a node's streams to other nodes. The module that speaks the Kafka protocol implements it. */
 @FunctionalInterface
 public interface OutboundFactory {
-    /** Of a node that is alone. */
+    /** Makes no streams; for a node without peers. */
     OutboundFactory NONE = context -> OutboundStreams.NONE;
 
     /** The streams of the node; they end with its actor system. */

@@ -12,7 +12,7 @@ import io.ottla.actors.partition.SourceFeeds;
  * @param others reads for the repair of its logs
  */
 public record OutboundStreams(LeaderFeeds leaders, SourceFeeds sources, OtherReplicas others) {
-    /** Of a node that is alone. */
+    /** No streams; for a node without peers. */
     public static final OutboundStreams NONE =
             new OutboundStreams(LeaderFeeds.NONE, SourceFeeds.NONE, OtherReplicas.NONE);
 }

@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that the process was stopped or suspended for two thirds of the silence that is borne, 1 s by default. The node may have been fenced meanwhile, so it
- * waits up to 1 s for the controller before it serves again (safety rule M7).
+ * Detects that the process was paused or suspended for 1 s by default, or two thirds of {@code ottla.silence.ms}. The node may have been
+ * fenced meanwhile, so it waits up to 1 s for the controller before it serves again (safety rule M7).
  *
- * <p>It looks at two clocks: while the machine is asleep the one that measures periods stands still, the clock of the day does not. One that is
- * set forward costs a question, no more.
+ * <p>It reads two clocks, because the monotonic clock stops while the machine is suspended and the wall clock does not. A wall clock that
+ * is set forward only costs one request to the controller.
  *
- * <p>Thread-safe. {@link #beat} is called by a timer; {@link #lives} by whoever is about to serve.
+ * <p>Thread-safe. A timer calls {@link #beat}. Code that is about to serve a request calls {@link #lives}.
  */
 public final class StallDetector {
     private static final long NANOS_IN_MS = 1_000_000L;
@@ -22,7 +22,7 @@ public final class StallDetector {
     private static final long LONGEST_REST_NANOS = 1_000_000_000L;
     private static final Duration EVERY = Duration.ofMillis(300);
 
-    /** For what serves without a cluster that could go on without it. */
+    /** A detector that never reports a pause, for a server that no cluster could fence. */
     public static final StallDetector STEADY = new StallDetector(() -> 0, unused -> {});
 
     private final LongSupplier nanoClock;
@@ -43,8 +43,8 @@ public final class StallDetector {
     /**
      * A detector whose first beat is now.
      *
-     * @param nanoClock measures periods
-     * @param dayClockMs goes on while the machine is asleep
+     * @param nanoClock the monotonic clock
+     * @param dayClockMs the wall clock, which goes on while the machine is suspended
      * @param ask asks the controller; {@link #confirmed} is called with its answer
      */
     StallDetector(LongSupplier nanoClock, LongSupplier dayClockMs, Consumer<StallDetector> ask) {
@@ -70,7 +70,7 @@ public final class StallDetector {
         return stallDetector;
     }
 
-    /** Whether the node may serve: it has not stood still, or knows better since. */
+    /** Whether the node may serve: it has not been paused, or the controller has answered since, or the wait for that answer has timed out. */
     public boolean lives() {
         long now = nanoClock.getAsLong();
         if (resting) {
@@ -94,7 +94,7 @@ public final class StallDetector {
         action.run();
     }
 
-    /** The process runs; to be called several times a second. */
+    /** Records that the process is running. Call it several times a second. */
     void beat() {
         long now = nanoClock.getAsLong();
         boolean stoodStill = stoodStill(now);
@@ -107,7 +107,7 @@ public final class StallDetector {
         }
     }
 
-    /** The controller has answered. */
+    /** Ends the wait for the controller, and runs the waiting actions. */
     public void confirmed() {
         List<Runnable> due;
         synchronized (waiting) {

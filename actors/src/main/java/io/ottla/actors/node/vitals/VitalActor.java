@@ -8,7 +8,7 @@ import io.ottla.actors.courier.Courier;
  * new incarnation ({@link Vitals}). See {@code docs/internals/supervision.md}.
  */
 public enum VitalActor {
-    /** Finds the cluster, downs members that are gone, and notices when this node is a member no more. */
+    /** Finds the cluster, downs members that are gone, and notices when this node is no longer a member. */
     MEMBERSHIP("ottla-membership"),
 
     /** Exchanges heartbeats and bundles of messages with the other members. */
@@ -21,21 +21,21 @@ public enum VitalActor {
     JOURNAL_WRITER("ottla-journal-writer"),
 
     /**
-     * The controller, where it runs: on one node of the cluster. It is restarted when it fails; only when it stops, which Akka
-     * does not make good, its node ends, so that it runs on another.
+     * The controller, which runs on one node of the cluster. It is restarted when it fails. Akka does not restart a singleton that has
+     * stopped, so its node ends then, and another node takes over.
      */
     CONTROLLER("singletonManagercontroller/controller"),
 
     /** Passes this node's commands on to the controller. */
     CONTROLLER_PROXY("controller-proxy"),
 
-    /** Registers the node, applies the metadata, and has the replicas. */
+    /** Registers the node, applies the metadata, and runs the replicas. */
     BROKER("ottla-broker"),
 
     /** Answers the controller's heartbeats. */
     HEARTBEATS(BrokerLink.NODE),
 
-    /** Puts together what the controller sends of the metadata. */
+    /** Reassembles the controller's metadata messages. */
     METADATA(BrokerLink.METADATA),
 
     /** Finds stalled log directories, unreachable leaders and isolated partitions. */
@@ -44,13 +44,13 @@ public enum VitalActor {
     /** Takes the leaders' proposals for in-sync replicas to the controller. */
     ISR_PROPOSER("isr-proposer"),
 
-    /** Has the groups that this node coordinates. */
+    /** Runs this node's group coordinators. */
     GROUPS("group-coordinators"),
 
-    /** Has the transactions that this node coordinates. */
+    /** Runs this node's transaction coordinators. */
     TRANSACTIONS("transaction-coordinators"),
 
-    /** Has the states of share partitions that this node coordinates. */
+    /** Runs this node's share coordinators. */
     SHARE_STATES("share-coordinators"),
 
     /** Finds and repairs damage in logs. */

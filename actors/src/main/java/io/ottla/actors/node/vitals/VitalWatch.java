@@ -19,25 +19,23 @@ final class VitalWatch extends AbstractBehavior<VitalWatch.Command> {
 
     private VitalWatch(ActorContext<Command> context) {
         super(context);
-        // The system ends its own actors last: they do not end by themselves then.
+        // A terminating system stops its system actors last. Once termination has begun, their stops are not failures.
         context.watchWith(context.getSystem(), new SystemEnds());
     }
 
-    /** A watch over nothing yet. */
     static Behavior<Command> create() {
         return Behaviors.setup(VitalWatch::new);
     }
 
-    /** What it can be told. */
     sealed interface Command {}
 
-    /** The node cannot live without this actor. */
+    /** Starts watching this actor. */
     record Over(VitalActor actor, ActorRef<?> reference) implements Command {}
 
-    /** What to do first when one has ended. */
+    /** Sets the action that runs when a vital actor has stopped, before the actor system terminates. */
     record WhenOneHasEnded(Runnable action) implements Command {}
 
-    /** The node leaves in order. */
+    /** The node shuts down in an orderly way, so vital actors may stop. */
     record Leave(Consumer<VitalActor> ended) implements Command {}
 
     private record Ended(VitalActor actor) implements Command {}
@@ -87,7 +85,10 @@ final class VitalWatch extends AbstractBehavior<VitalWatch.Command> {
         return this;
     }
 
-    /** Also a node that never served leaves in order, or that others have downed: its part in the controller ends then. */
+    /**
+     * Whether Akka's coordinated shutdown runs, as it does for a node that never served or was downed. The controller's actors stop as part
+     * of it.
+     */
     private boolean leavesTheCluster() {
         return CoordinatedShutdown.get(getContext().getSystem())
                 .getShutdownReason()
@@ -100,7 +101,7 @@ final class VitalWatch extends AbstractBehavior<VitalWatch.Command> {
         return this;
     }
 
-    /** Nobody watches the watch. */
+    /** No actor watches this one, so it terminates the actor system itself when it stops. */
     private Behavior<Command> onPostStop(PostStop stopped) {
         getContext().getSystem().terminate();
         return this;

@@ -20,12 +20,12 @@ public final class Vitals {
         this.watch = watch;
     }
 
-    /** Begins to watch, over nothing yet. */
+    /** Starts the watching actor, which watches nothing yet. */
     public static Vitals start(ActorSystem<?> system) {
         return new Vitals(system, system.systemActorOf(VitalWatch.create(), "ottla-vitals", Props.empty()));
     }
 
-    /** Watches these from now on; they must have been started. */
+    /** Watches these actors at their usual paths. They must have been started. */
     public void over(VitalActor... actors) {
         NodeAddress own = NodeActors.own(system);
         for (VitalActor actor : actors) {
@@ -33,17 +33,17 @@ public final class Vitals {
         }
     }
 
-    /** Watches this one, which is at another place than others of its kind, or not on every node. */
+    /** Watches an actor by its reference, for one that is not at a fixed path or not on every node. */
     public void over(VitalActor actor, ActorRef<?> reference) {
         watch.tell(new VitalWatch.Over(actor, reference));
     }
 
-    /** Has this run when one has ended, before the actor system ends, which takes a moment. */
+    /** Sets an action that runs as soon as a vital actor has stopped. Terminating the actor system takes a moment longer. */
     public void whenOneHasEnded(Runnable action) {
         watch.tell(new VitalWatch.WhenOneHasEnded(action));
     }
 
-    /** The node leaves in order: from now on actors may end, and {@code ended} is told of each. */
+    /** Announces an orderly shutdown. From now on vital actors may stop, and {@code ended} is called for each. */
     public void leave(Consumer<VitalActor> ended) {
         watch.tell(new VitalWatch.Leave(ended));
     }

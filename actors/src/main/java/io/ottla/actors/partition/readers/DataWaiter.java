@@ -9,6 +9,6 @@ public interface DataWaiter {
     /** There may be more to read, or the partition can no longer be read here. May be called more than once. */
     void wake();
 
-    /** Whether nobody waits any more, so that the partition may forget this waiter. */
+    /** Whether the wait is over, so that the partition may forget this waiter. */
     boolean finished();
 }

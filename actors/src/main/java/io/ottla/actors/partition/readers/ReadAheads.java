@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * one at a time: a file that hangs takes one thread. Thread-safe.
  */
 public final class ReadAheads {
-    /** The most that wait. As many are remembered after their end. */
+    /** The most reads that may be queued. About as many finished ones are remembered. */
     static final int MAX = 64;
 
-    /** For so long what was read counts as cached. */
+    /** How long a range counts as cached after it was read. */
     static final long FRESH_MS = 10_000;
 
-    /** After this time a failed read is tried again, and those who wait for a hanging one look again. */
+    /** After this time a failed read is retried, and the fetches that wait for a hanging read are woken. */
     static final long RETRY_MS = 1_000;
 
     private static final int MAX_LOOK_UPS = 1_000;
@@ -37,7 +37,7 @@ public final class ReadAheads {
     private int lookUps;
     private long firstJobSinceMs;
 
-    /** The first one runs. */
+    /** The head of the queue is running. */
     private final Queue<Job> jobs = new ArrayDeque<>(0);
 
     /** What a fetch asks for. */
@@ -69,7 +69,7 @@ public final class ReadAheads {
     }
 
     /**
-     * Has a range read, unless that is under way.
+     * Queues a read of the range, unless one is under way.
      *
      * @param work reads it on a thread of {@code disk}, and returns whether that succeeded
      * @return completes when it is worth asking for the {@link #state} again
@@ -95,7 +95,7 @@ public final class ReadAheads {
             }
             read = note(awaited, State.LOADING, RETRY_MS);
         }
-        // Otherwise every fetch that ever waited for a hanging read would stay in memory.
+        // Wake the earlier waiters. Otherwise every fetch that ever waited for a hanging read would stay in memory.
         wake(before);
         if (first) {
             start(job);

@@ -1,8 +1,8 @@
 package io.ottla.actors.partition.readers;
 
-/** Receives every view that a replica publishes. It runs on the replica's thread, so it must only forward the view. */
+/** Notified whenever a replica's view changes. It runs on the thread that makes the change, so it must only pass the notification on. */
 @FunctionalInterface
 public interface ViewListener {
-    /** The replica shows something new, or nothing any more. */
+    /** The replica has published a new view, or has retracted its view. */
     void changed();
 }

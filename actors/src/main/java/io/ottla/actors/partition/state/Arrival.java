@@ -1,14 +1,14 @@
 package io.ottla.actors.partition.state;
 
 /**
- * Decides when a replica that a move adds forces its log. Its entry into the ISR ends the move, and the old replica is deleted. That one
- * may have had the records on its disk for months, so the copy must have them there too (safety rule R5).
+ * Decides when a replica that a reassignment adds must fsync its log. When it joins the ISR, the reassignment ends and the old replica is
+ * deleted. The old replica may have had the records on disk for months, so the new one must have them on disk too (safety rule R5).
  *
- * <p>One is good for one leader. It asks for no fsync while the copy is behind, and for few afterwards: a follower that waited for its
- * disk before every fetch might never reach a busy leader's watermark.
+ * <p>An instance is valid for one leader. It asks for no fsync while the new replica is behind, and for few afterwards: a follower that
+ * waited for its disk before every fetch might never reach a busy leader's high watermark.
  */
 public final class Arrival {
-    /** What arrives within this time after an fsync at the leader's watermark is as new as the unforced records of any replica. */
+    /** After an fsync at the leader's high watermark, none is needed for this long: any replica may have records that new unflushed. */
     static final long FRESH_MS = 1_000;
 
     private static final long UNTOLD = -1;
@@ -18,12 +18,12 @@ public final class Arrival {
     private boolean forcedUntold;
     private long freshUntilMs = Long.MIN_VALUE;
 
-    /** The leader has answered with its high watermark. */
+    /** Records the high watermark from the leader's fetch response. */
     public void told(long highWatermark) {
         watermark = Math.max(watermark, highWatermark);
     }
 
-    /** Whether an fsync must begin now, and end before the replica fetches from this offset. */
+    /** Whether an fsync must begin now. It must end before the replica fetches from this offset. */
     public boolean beginsForce(long endOffset, long nowMs) {
         boolean begins =
                 !waits && (watermark == UNTOLD ? !forcedUntold : endOffset >= watermark && nowMs >= freshUntilMs);
@@ -31,7 +31,7 @@ public final class Arrival {
         return begins;
     }
 
-    /** The replica fetches, so that fsync has ended. */
+    /** Records that the replica fetches, which implies that a requested fsync has ended. */
     public void fetches(long nowMs) {
         if (waits && watermark == UNTOLD) {
             forcedUntold = true;

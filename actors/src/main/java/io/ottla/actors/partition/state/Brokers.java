@@ -3,13 +3,13 @@ package io.ottla.actors.partition.state;
 /** The state of the followers' brokers, as a leader needs it. Answers may change at any time. */
 public interface Brokers {
     /**
-     * Whether the replica on this broker may be in sync: the broker serves, is not about to stop, and is still in the incarnation
-     * that was heard from (KIP-841, KIP-903).
+     * Whether the replica on this broker may be in the ISR: the broker is not fenced, is not in controlled shutdown, and still has this
+     * broker epoch (KIP-841, KIP-903).
      *
-     * @param brokerEpoch the incarnation heard from, -1 for any
+     * @param brokerEpoch the broker epoch in the follower's fetch, or -1 for any
      */
     boolean mayBeInSync(int brokerId, long brokerEpoch);
 
-    /** Whether the broker serves. */
+    /** Whether the broker is registered and not fenced. */
     boolean isAlive(int brokerId);
 }

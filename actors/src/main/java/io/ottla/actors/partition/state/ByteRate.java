@@ -13,7 +13,7 @@ public final class ByteRate {
     private double owedBytes;
     private long paidMs;
 
-    /** Takes note of bytes that have passed. */
+    /** Counts transferred bytes against the limit. */
     public void moved(long bytes, long bytesPerSecond, long nowMs) {
         pay(bytesPerSecond, nowMs);
         owedBytes += bytes;

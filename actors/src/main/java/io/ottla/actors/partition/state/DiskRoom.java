@@ -4,8 +4,9 @@ import io.ottla.actors.time.Backoff;
 import io.ottla.storage.disk.DiskReserve;
 
 /**
- * Decides whether one log directory counts as full. It does from a refused write until it has a margin of free space and has refused none for a
- * while. That time doubles when it fills again soon: under a quota, or without free inodes, the file system reports space that it does not give.
+ * Decides whether one log directory counts as full. It is full from the first refused write until it has a margin of free space and no
+ * write has been refused for a hold time. The hold time doubles when the directory fills again soon: under a quota, or without free inodes,
+ * the file system reports space that cannot be used.
  */
 public final class DiskRoom {
     private static final Backoff HOLD = new Backoff(2_000, 60_000);
@@ -15,7 +16,7 @@ public final class DiskRoom {
     private long refusedMs;
     private long holdMs;
 
-    /** The free space that a full disk of this size needs. */
+    /** The free space that a full disk of this size needs before it counts as having room again. */
     public static long marginBytes(long totalBytes) {
         return 2 * DiskReserve.bytesOf(totalBytes);
     }

@@ -14,7 +14,7 @@ public record FetchTrouble(long sinceMs, String reason) {
         return new FetchTrouble(before == null ? nowMs : before.sinceMs(), reason);
     }
 
-    /** The one that began first; null if both are. */
+    /** Returns the trouble that began first, or null if both are null. */
     public static @Nullable FetchTrouble older(@Nullable FetchTrouble one, @Nullable FetchTrouble other) {
         return one == null || (other != null && other.sinceMs() < one.sinceMs()) ? other : one;
     }

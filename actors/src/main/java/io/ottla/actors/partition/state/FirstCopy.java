@@ -5,8 +5,9 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
- * A compacted log that began empty, until it has caught up. Replicas compact at different times. So one leader may still have a
- * deleted key, while the next has already removed its tombstone (safety rule R11).
+ * Guards a follower that copies a compacted log from empty, until it has caught up. Replicas compact at different times. One leader may
+ * still serve a deleted key's value, while the next has already removed its tombstone. A copy from both would keep the key forever, so the
+ * copy restarts when a different leader sends compacted batches (safety rule R11).
  */
 public final class FirstCopy {
     /** The source of a copy that has batches of two leaders. */
@@ -14,7 +15,7 @@ public final class FirstCopy {
 
     private int source = PartitionImage.NO_LEADER;
 
-    /** Takes note of a leader's answer. Returns whether the log must be copied again from its start, instead of taking these batches. */
+    /** Records a fetch response. Returns whether the follower must drop these batches and copy the log again from its start. */
     public boolean mustRestart(int leader, boolean isEmpty, long endOffset, MemoryRecords batches, long highWatermark) {
         source = isEmpty ? leader : source;
         if (source == PartitionImage.NO_LEADER) {

@@ -14,7 +14,7 @@ public final class FirstSequences {
 
     private record First(short epoch, int sequence) {}
 
-    /** Notes a batch, and returns whether an earlier batch of the same epoch has to be stored before it. */
+    /** Records a batch. Returns whether an earlier batch of the same producer epoch must be stored first. */
     public boolean overtakes(long producerId, short epoch, int sequence) {
         First first = lowest.get(producerId);
         if (sequence < 0 || (first != null && epoch < first.epoch())) {

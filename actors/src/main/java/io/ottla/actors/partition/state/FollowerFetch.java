@@ -5,9 +5,9 @@ package io.ottla.actors.partition.state;
  * follower's last record agreed with the leader's log.
  *
  * @param replica the follower
- * @param brokerEpoch the incarnation of its broker, -1 if it does not say
- * @param session which of the follower's fetch sessions it is of: a later one has a higher number
- * @param fetchOffset it has everything below
+ * @param brokerEpoch the follower's broker epoch, or -1 if the fetch has none
+ * @param session the number of the follower's fetch session; a later session has a higher number
+ * @param fetchOffset the follower has all records below this offset
  * @param logStartOffset the first offset of its log
  * @param leaderEnd where the leader's log ended when the fetch was read
  * @param hasRoom false while the follower's disk is full
@@ -20,7 +20,7 @@ public record FollowerFetch(
         long logStartOffset,
         long leaderEnd,
         boolean hasRoom) {
-    /** Of a follower that can append. */
+    /** The fetch of a follower whose disk has room. */
     public FollowerFetch(
             int replica, long brokerEpoch, long session, long fetchOffset, long logStartOffset, long leaderEnd) {
         this(replica, brokerEpoch, session, fetchOffset, logStartOffset, leaderEnd, true);

@@ -19,7 +19,7 @@ final class FollowerProgress {
     /**
      * A follower that has not fetched yet.
      *
-     * @param caughtUpMs since when it counts as behind; {@link Long#MIN_VALUE} for one that never had everything
+     * @param caughtUpMs the time from which its lag is measured; {@link Long#MIN_VALUE} for a follower that has not caught up
      */
     FollowerProgress(int id, long caughtUpMs) {
         this.id = id;
@@ -34,7 +34,7 @@ final class FollowerProgress {
         return brokerEpoch;
     }
 
-    /** It has everything below; -1 until it fetches. */
+    /** The follower's log end offset; -1 until its first fetch. */
     long end() {
         return end;
     }
@@ -43,7 +43,7 @@ final class FollowerProgress {
         return logStart;
     }
 
-    /** Takes a fetch in, unless it is of an earlier session and came late. What the follower says it has may also be less than before. */
+    /** Records a fetch, unless it is a late one from an earlier session. The fetch offset may be lower than the previous one. */
     void fetched(FollowerFetch fetch, long nowMs) {
         if (fetch.session() < session) {
             return;
@@ -52,7 +52,7 @@ final class FollowerProgress {
             caughtUpMs = nowMs;
             roundMs = 0;
         } else if (leaderEndThen != UNKNOWN && fetch.fetchOffset() >= leaderEndThen) {
-            // It now has what there was when it fetched before.
+            // The follower has reached the log end that the leader had at the previous fetch.
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
             roundMs = nowMs - fetchedMs;
         }
@@ -66,37 +66,37 @@ final class FollowerProgress {
         fetchedMs = nowMs;
     }
 
-    /** When it last named its position. */
+    /** The time of the last fetch. */
     long fetchedMs() {
         return fetchedMs;
     }
 
-    /** How long it last took to get what there was at its fetch before; 0 if it then had everything. */
+    /** How long the follower last took to reach the leader's log end as of its previous fetch; 0 if it was fully caught up. */
     long roundMs() {
         return roundMs;
     }
 
-    /** It fetches no more in this session. Nothing follows from that if it has begun a later one. */
+    /** Records that the follower has stopped fetching in this session. Ignored if it has begun a later session. */
     void leaves(long itsSession) {
         left |= itsSession >= session;
     }
 
-    /** It has left the ISR. Unless it has the leader's whole log, only a new fetch shows that it keeps up. */
+    /** Records the follower's removal from the ISR. Unless it has the leader's whole log, only a new fetch shows that it keeps up. */
     void dropped() {
         caughtUpMs = Long.MIN_VALUE;
     }
 
-    /** Whether it has stopped fetching, and not begun again: its disk may have failed, though its broker serves. */
+    /** Whether the follower has stopped fetching and has not resumed. Its disk may have failed although its broker is alive. */
     boolean hasLeft() {
         return left;
     }
 
-    /** Whether it can append, as far as it has said. */
+    /** Whether the follower's disk had room at its last fetch. */
     boolean hasRoom() {
         return hasRoom;
     }
 
-    /** The leader's log grows past this end, which the follower had reached: until this moment it was not behind. */
+    /** Records that the leader's log grows past {@code endBefore}. A follower at that offset was caught up until now. */
     void leaderGrows(long endBefore, long nowMs) {
         if (end == endBefore) {
             caughtUpMs = Math.max(caughtUpMs, nowMs);

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * Reconciles a follower's log with the leader's: the next fetch offset, and where to truncate if the logs diverge
  * (KIP-101, KIP-279, KIP-595).
  *
- * <p>Pure, and without memory: everything follows from the log.
+ * <p>Pure and stateless: every result follows from the arguments.
  */
 public final class FollowerState {
     private FollowerState() {}
 
-    /** A follower's log, as far as it decides. */
+    /** What these decisions need to know of the follower's log. */
     public interface OwnLog {
         /** The first offset. */
         long startOffset();
@@ -25,16 +25,16 @@ public final class FollowerState {
         /** The epoch of the last record, -1 without records. */
         int lastEpoch();
 
-        /** Where an epoch, or the largest below it, ends. */
+        /** The end offset of this leader epoch, or of the largest epoch below it. */
         EpochEndOffset endOf(int epoch);
     }
 
     /** What is to be done to the log before the next fetch. */
     public sealed interface Remedy {
-        /** Nothing from this offset on may stay. */
+        /** Truncate the log to this offset. */
         record CutTo(long offset) implements Remedy {}
 
-        /** Nothing at all may stay; the log goes on at this offset. */
+        /** Delete all records, and continue the log at this offset. */
         record RestartAt(long offset) implements Remedy {}
 
         /** Nothing is to be done. */
@@ -42,7 +42,7 @@ public final class FollowerState {
     }
 
     /**
-     * The leader says that the logs differ.
+     * The remedy for a fetch response with a diverging epoch.
      *
      * @param leaders the largest epoch in the leader's log at or below that of the follower's last record, and where it ends there
      */
@@ -51,13 +51,14 @@ public final class FollowerState {
             return new Remedy.RestartAt(log.startOffset());
         }
         EpochEndOffset own = log.endOf(leaders.epoch());
-        // An epoch that is in neither log as a whole leads to an earlier one: the next answer says how far back.
+        // If the logs do not share this epoch, they diverge earlier. The next fetch response then names an earlier
+        // epoch.
         long common = own.endOffset() < 0 ? leaders.endOffset() : Math.min(own.endOffset(), leaders.endOffset());
         return cut(log, Math.min(common, log.endOffset()));
     }
 
     /**
-     * The offset asked for is not in the leader's log.
+     * The remedy for OFFSET_OUT_OF_RANGE: the fetch offset is not in the leader's log.
      *
      * @param leaderStart the first offset of the leader's log
      * @param leaderEnd where it ends
@@ -75,8 +76,9 @@ public final class FollowerState {
     }
 
     /**
-     * Whether the leader has deleted all that it could compare the log's uncommitted tail with. The tail may then lack the marker of a
-     * transaction, which would stay open here. An unclean election may also have given up what lies below the watermark.
+     * Whether the leader has deleted every record with which it could compare the follower's uncommitted tail. A divergent tail would then
+     * go unnoticed. It may lack a transaction's marker, so that the transaction stays open on this replica. After an unclean election, the
+     * records below the high watermark may differ too.
      */
     public static boolean mayDivergeUnseen(OwnLog log, long highWatermark, long leaderStart, int missedElection) {
         boolean isConfirmed = highWatermark >= leaderStart && log.lastEpoch() >= missedElection;
@@ -84,18 +86,18 @@ public final class FollowerState {
     }
 
     /**
-     * Whether an empty log may start above offsets that were given out anew after an unclean election. It has no epoch that would tell its
-     * leader. As leader it would delete those records.
+     * Whether an empty log may start above offsets that were assigned again after an unclean election. An empty log has no leader epoch
+     * from which the leader could detect that. If this replica became leader, its log start would delete those records.
      */
     public static boolean mayStartTooLate(OwnLog log, int missedElection) {
         return missedElection > 0 && log.startOffset() > 0 && log.startOffset() == log.endOffset();
     }
 
     /**
-     * The offset from which a leader's batches contradict its own log. That shows when it asks for the same cut twice in a row,
-     * because it has sent all that lies above the cut itself.
+     * The offset from which the leader's batches contradict the leader's own log; empty if they do not. The sign is that the leader asks
+     * for the same truncation twice in a row, although it has itself sent all records above that offset.
      *
-     * @param last what the log was last aligned by, under this leader
+     * @param last the previous remedy under this leader, or null
      */
     public static OptionalLong contradictedFrom(@Nullable Remedy last, Remedy next) {
         return next.equals(last) && next instanceof Remedy.CutTo cut
@@ -104,8 +106,9 @@ public final class FollowerState {
     }
 
     /**
-     * Up to where a follower's records may be committed (safety rule R12). A clean election keeps all committed records, so what its leader
-     * lacks was not. After an unclean one the watermark does not tell: a follower's lags, and a crash sets it back to the last checkpoint.
+     * The offset below which a follower's records may be committed (safety rule R12). A clean election keeps all committed records, so
+     * records that its leader lacks were not committed. After an unclean election any record may have been: a follower's high watermark
+     * lags, and a crash sets it back to the last checkpoint.
      *
      * @param uncleanEpoch the last leader epoch whose leader was not known to be complete
      */

@@ -8,9 +8,9 @@ import java.util.function.IntToLongFunction;
 /**
  * Decides whether a leader must assume that another has replaced it (safety rule M12).
  *
- * @param controllerSilenceMs since its node last heard a controller
- * @param limitMs the silence that counts
- * @param closed the brokers whose ports refuse connections: they lead nothing
+ * @param controllerSilenceMs the time since this node last heard from a controller
+ * @param limitMs the time without contact after which the controller or a follower counts as unreachable
+ * @param closed the brokers whose ports refuse connections; they cannot have become leader
  */
 public record Isolation(int nodeId, long controllerSilenceMs, long limitMs, Set<Integer> closed) {
     /** Whether this node leads the partition, and hears none of the replicas that could have been elected in its place. */

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The ISR that a leader proposes (KIP-497).
  *
- * @param leaderEpoch the epoch it leads in
- * @param partitionEpoch the state that the proposal stands on
- * @param isr who shall be in sync; a leader that leaves itself out asks that one of these leads
+ * @param leaderEpoch the proposing leader's epoch
+ * @param partitionEpoch the partition epoch that the proposal is based on
+ * @param isr the proposed members; a leader that leaves itself out asks that one of them is elected
  */
 public record IsrChange(int leaderEpoch, int partitionEpoch, List<InSync> isr) {
     public IsrChange {
@@ -19,6 +19,6 @@ public record IsrChange(int leaderEpoch, int partitionEpoch, List<InSync> isr) {
         return isr.stream().anyMatch(member -> member.brokerId() == brokerId);
     }
 
-    /** A replica in the incarnation that the leader has heard from, -1 if it has not heard from it. */
+    /** A proposed member, with the broker epoch of its last fetch, or -1 if that is unknown. */
     public record InSync(int brokerId, long brokerEpoch) {}
 }

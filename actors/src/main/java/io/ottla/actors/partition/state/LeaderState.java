@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  *
  * A leader whose disk is full hands over by proposing an ISR without itself (safety rule R7).
  *
- * <p>Pure: time comes as argument. Owned by the leading partition actor. An append where there is no follower allocates nothing.
+ * <p>Pure: time is an argument. Owned by the leading partition actor. An append to a partition without followers allocates nothing.
  */
 public final class LeaderState {
-    /** A follower outside the ISR holds the watermark for so long after it had caught up. */
+    /** The high watermark waits for a follower outside the ISR for this long after the follower last caught up. */
     private static final long OUTSIDER_PATIENCE_MS = 2_000;
 
-    /** A slow one holds it for so many of its rounds. It needs two to join. */
+    /** For a slow follower, the high watermark waits this many of its fetch rounds instead. Joining the ISR takes two. */
     private static final int OUTSIDER_PATIENCE_ROUNDS = 3;
 
-    /** After a refusal, the next proposal comes so much later. Fetches lead to none meanwhile. */
+    /** The pause after the controller has refused a proposal. No fetch triggers a proposal to join during the pause. */
     private static final long REFUSAL_PAUSE_MS = 1_000;
 
-    /** A follower that has all records and reports no new start for so long joins anyway. */
+    /** A caught-up follower that reports no new log start for this long may join the ISR anyway. */
     private static final long START_PATIENCE_MS = 60_000;
 
     private final int nodeId;
@@ -53,12 +53,12 @@ public final class LeaderState {
     private long pausedUntilMs = Long.MIN_VALUE;
 
     /**
-     * A leader's knowledge at its election.
+     * Creates the state of a newly elected leader.
      *
      * @param nodeId the leader
      * @param partition the partition as the controller decided it
-     * @param own how far its log goes, which is where the new epoch starts
-     * @param highWatermark the last one known here; it never goes back (rule R3)
+     * @param own the end of the leader's log, where the new epoch starts
+     * @param highWatermark the last high watermark that this replica knew; it never decreases (rule R3)
      */
     public LeaderState(
             int nodeId,
@@ -79,7 +79,7 @@ public final class LeaderState {
         advance(nowMs);
     }
 
-    /** The leader's log goes as far as this now. Returns whether the watermark moved. */
+    /** Records the leader's new log end and safe end. Returns whether the watermark moved. */
     public boolean appended(long endOffset, long safeEnd, long nowMs) {
         for (FollowerProgress follower : followers) {
             if (endOffset > own.endOffset()) {
@@ -111,7 +111,7 @@ public final class LeaderState {
         return advance(nowMs);
     }
 
-    /** The controller has decided anew, in this leader epoch. Returns whether the watermark moved. */
+    /** Applies new partition metadata of the same leader epoch. Returns whether the watermark moved. */
     public boolean decided(PartitionImage decided, long nowMs) {
         if (decided.leaderEpoch() != partition.leaderEpoch()) {
             throw new IllegalStateException("leader of epoch " + partition.leaderEpoch()
@@ -137,18 +137,18 @@ public final class LeaderState {
         return advance(nowMs);
     }
 
-    /** Whether the leader's own disk has room. A hand-over that the controller has refused may be proposed again after this call. */
+    /** Sets whether the leader's own disk has room. A hand-over that the controller has refused may be proposed again after this call. */
     public void setRoom(boolean ownDiskHasRoom) {
         hasRoom = ownDiskHasRoom;
         handOverRefused = false;
     }
 
-    /** A follower joins only once it has deleted its records below this offset too. As leader it would bring them back. */
+    /** A follower may join the ISR only once its log start has reached this offset. Otherwise its election would bring deleted records back. */
     public void setDeletedBelow(long offset) {
         deletedBelow = offset;
     }
 
-    /** Whether the log must not grow, because another replica is about to lead and has to have all of it. */
+    /** Whether appends must be refused, because another replica is about to lead and needs the whole log. */
     public boolean isHandingOver() {
         return (proposed != null && !proposed.includes(nodeId)) || !successors().isEmpty();
     }
@@ -166,22 +166,22 @@ public final class LeaderState {
                 .toList();
     }
 
-    /** Looks again at everything that depends on time, or on what brokers are doing. Returns whether the watermark moved. */
+    /** Re-evaluates what depends on time or on the state of the brokers. Returns whether the watermark moved. */
     public boolean elapsed(long nowMs) {
         return advance(nowMs);
     }
 
     /**
-     * The ISR to propose now: without the followers that lag, and with those that have caught up. Empty when it is as it should be,
-     * or while another proposal is under way. Whoever is proposed counts from this moment.
+     * The ISR to propose now: without the followers that lag, and with those that have caught up. Empty if the ISR needs no change, or
+     * while another proposal is in flight. The high watermark waits for a proposed replica from this call on.
      */
     public Optional<IsrChange> propose(long nowMs) {
         return proposing(due(nowMs));
     }
 
     /**
-     * The ISR to propose instead of one that was refused. What the controller knew better may have come here before its answer, when the
-     * proposal was still under way; otherwise it comes yet, and is looked at then.
+     * The ISR to propose after a refusal, if it differs from the refused one. The metadata that explains the refusal may have arrived while
+     * the proposal was in flight, when it could trigger no new one. If it arrives later, it triggers a proposal then.
      */
     public Optional<IsrChange> proposeInsteadOf(IsrChange refused, long nowMs) {
         return proposing(due(nowMs).filter(change -> !change.equals(refused)));
@@ -192,13 +192,13 @@ public final class LeaderState {
         return pausedUntilMs != Long.MIN_VALUE;
     }
 
-    /** The ISR to propose when the pause after a refusal is over. The follower of an idle partition sends no fetch that would cause that. */
+    /** The ISR to propose once the pause after a refusal is over. On an idle partition, no fetch would trigger that proposal. */
     public Optional<IsrChange> proposeAfterPause(long nowMs) {
         if (!isPaused() || nowMs < pausedUntilMs) {
             return Optional.empty();
         }
         pausedUntilMs = Long.MIN_VALUE;
-        // One that has fallen behind meanwhile may hang. If it does not, its next fetch leads to a proposal.
+        // A follower that has fallen behind meanwhile may hang. If it does not, its next fetch triggers a proposal.
         boolean idles = Arrays.stream(followers)
                 .anyMatch(follower -> !partition.isr().contains(follower.id()) && follower.end() >= own.endOffset());
         return idles ? propose(nowMs) : Optional.empty();
@@ -217,8 +217,8 @@ public final class LeaderState {
             return Optional.empty();
         }
         List<FollowerProgress> successors = successors();
-        // They must have the whole log: the leader has acknowledged records above the watermark to producers with
-        // acks=1.
+        // The successors need the whole log: the leader has acknowledged records above the high watermark to producers
+        // with acks=1.
         if (!successors.isEmpty() && successors.stream().allMatch(follower -> follower.end() >= own.endOffset())) {
             List<IsrChange.InSync> isr = successors.stream()
                     .map(follower -> new IsrChange.InSync(follower.id(), follower.brokerEpoch()))
@@ -242,8 +242,8 @@ public final class LeaderState {
     }
 
     /**
-     * The controller has answered a proposal. Where the outcome is not known for sure, the proposed replicas go on counting until the
-     * metadata shows a later state. Returns whether the watermark moved.
+     * Handles the controller's answer to a proposal. Unless the answer is a definite refusal, the proposed replicas stay in the maximal ISR
+     * until the metadata shows a later partition epoch. Returns whether the watermark moved.
      */
     public boolean answered(IsrChange change, Errors error, long nowMs) {
         boolean refused = error == Errors.INELIGIBLE_REPLICA || error == Errors.INVALID_REQUEST;
@@ -280,7 +280,7 @@ public final class LeaderState {
         return awaitsOutsider;
     }
 
-    /** How far the leader's own log is safe. */
+    /** The {@link LogEnd#safeEnd} of the leader's log. */
     public long safeEnd() {
         return own.safeEnd();
     }
@@ -295,12 +295,12 @@ public final class LeaderState {
         return partition.replicas().contains(replica);
     }
 
-    /** Whether there is anybody to replicate to. */
+    /** Whether the partition has replicas other than the leader. */
     public boolean hasFollowers() {
         return followers.length > 0;
     }
 
-    /** No replica that is eligible as leader, or on a broker that serves, has anything below this offset. */
+    /** The lowest log start among the leader and the followers that are alive, in the maximal ISR or in the ELR. */
     public long lowWatermark(long ownLogStart) {
         long lowest = ownLogStart;
         for (FollowerProgress follower : followers) {
@@ -313,7 +313,10 @@ public final class LeaderState {
         return lowest;
     }
 
-    /** A follower whose disk is full would hold up the next write. It stays only while it has everything and the leader cannot write either. */
+    /**
+     * A follower with a full disk would block the next write. It stays in the ISR only while it has the whole log and the leader is full
+     * too.
+     */
     private boolean mayStay(FollowerProgress follower, long nowMs) {
         return follower.hasRoom()
                 ? follower.keepsUp(own.endOffset(), nowMs, rules.maxLagMs())
@@ -321,8 +324,8 @@ public final class LeaderState {
     }
 
     /**
-     * Rule R1: it has all that is committed and all of earlier epochs, goes on fetching, and its broker may be in sync. A watermark that
-     * stands says nothing of a follower's fetching, so one that would be dropped for its lag does not join.
+     * Rule R1: the follower has all committed records and all records of earlier epochs, still fetches, and its broker is eligible.
+     * Reaching a high watermark that does not move proves no progress, so the follower must also pass the lag check.
      */
     private boolean mayJoin(FollowerProgress follower, long nowMs) {
         return !follower.hasLeft()
@@ -334,7 +337,10 @@ public final class LeaderState {
                 && brokers.mayBeInSync(follower.id(), follower.brokerEpoch());
     }
 
-    /** A follower of 0.2.0 does not report a start that its own retention has moved. One that hears nothing connects anew sooner than this. */
+    /**
+     * A follower of version 0.2.0 does not report a log start that its own retention has moved, hence the time limit. A follower that gets
+     * no responses reconnects and fetches again before that limit.
+     */
     private boolean hasDeleted(FollowerProgress follower, long nowMs) {
         return follower.logStart() >= deletedBelow || nowMs - follower.fetchedMs() > START_PATIENCE_MS;
     }
@@ -369,7 +375,10 @@ public final class LeaderState {
         return all;
     }
 
-    /** Rules R1 and R2; one of the eligible leader replicas may yet be elected, so it must not fall behind the watermark. */
+    /**
+     * Advances the high watermark (rules R1 and R2). It stays put while the ELR has members: one of them may be elected, and needs all
+     * committed records.
+     */
     private boolean advance(long nowMs) {
         awaitsOutsider = false;
         if (!enoughInSync() || !partition.elr().isEmpty()) {
@@ -393,7 +402,7 @@ public final class LeaderState {
         return true;
     }
 
-    /** One that had caught up a moment ago is waited for, or under load it would never get into the ISR. */
+    /** The high watermark waits for a follower that caught up a moment ago. Under load, the follower would otherwise never join the ISR. */
     private boolean isAboutToJoin(FollowerProgress follower, long nowMs) {
         long patienceMs = Math.max(OUTSIDER_PATIENCE_MS, OUTSIDER_PATIENCE_ROUNDS * follower.roundMs());
         return !follower.hasLeft()

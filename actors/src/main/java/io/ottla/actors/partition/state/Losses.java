@@ -7,31 +7,35 @@ import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Decides which records a replica gives up, and which of those it sets aside (safety rules R11 and R12). Pure, and without memory. */
+/**
+ * Decides which records a replica drops, and which of those it sets aside instead of deleting (safety rules R11 and R12). Pure and
+ * stateless.
+ */
 public final class Losses {
     private Losses() {}
 
     /** What becomes of a damaged log when a leader epoch begins. */
     public enum OfDamage {
-        /** It may hold the last copy of a record, so it stays as it is. */
+        /** The log may hold the last copy of a record, so it stays as it is. */
         NOTHING,
         /** There is no other replica. If the oldest segments are gone, the log starts at the next one. */
         LOST_START,
-        /** An intact replica leads. The log is cut before the damage and copied again. */
+        /** An intact replica leads. The log is truncated before the damage, and the rest is copied again. */
         FROM_THE_DAMAGE_ON
     }
 
     /**
-     * Whether the controller has seen an intact leader, and orders this replica to be copied again. One that was lost or offline is
-     * listed in the same way, whatever its leader holds. That one must rejoin the ISR before it gets the order.
+     * Whether the controller has seen an intact leader, and orders this replica to copy its log again. The metadata also lists a replica
+     * that was lost or offline as emptied, whatever its leader holds. That is no order: such a replica must rejoin the ISR before it can
+     * get one.
      *
-     * @param wasCounted whether the decision before this one came while the log was open, and did not list the replica
+     * @param wasCounted whether the previous metadata arrived while the log was open, and did not list the replica as emptied
      */
     public static boolean ordersCopy(PartitionImage partition, int nodeId, boolean wasCounted) {
         return wasCounted && partition.isToBeCopied(nodeId);
     }
 
-    /** How much of a damaged log is given up. {@code isCopied} says that it cannot fill its holes, and has the order to be copied. */
+    /** How much of a damaged log is dropped. {@code isCopied} means that its holes cannot be filled, and that a new copy is ordered. */
     public static OfDamage ofDamage(PartitionImage partition, boolean isCopied) {
         if (partition.replicas().size() == 1) {
             return OfDamage.LOST_START;
@@ -39,7 +43,7 @@ public final class Losses {
         return isCopied ? OfDamage.FROM_THE_DAMAGE_ON : OfDamage.NOTHING;
     }
 
-    /** Whether a recovery may give up what it cannot read: another replica leads, and no election counts on this one. */
+    /** Whether a recovery may drop what it cannot read: another replica leads, and this one is in neither the ISR nor the ELR. */
     public static boolean mayCutUnreadable(PartitionImage partition, int nodeId) {
         return partition.hasLeader() && !isCountedOn(partition, nodeId);
     }
@@ -50,8 +54,8 @@ public final class Losses {
     }
 
     /**
-     * Whether a log that has just been opened may have missed tombstones and markers for good. They wait for a replica that is not in sync,
-     * but a volume that returns from a snapshot had been in sync.
+     * Whether a log that has just been opened may have missed tombstones and markers that are gone by now. Compaction keeps them while a
+     * replica is out of sync. That does not protect a volume that is restored from a snapshot, because its replica had been in sync.
      *
      * @param idleMs how old its newest records are
      */
@@ -59,7 +63,7 @@ public final class Losses {
         return config.isCompacted() && !isCountedOn(partition, nodeId) && idleMs > config.deleteRetentionMs();
     }
 
-    /** Whether an unclean election may have given up the records that have replaced those of these gaps. */
+    /** Whether this copy may lack keys: an unclean election may have dropped the newer records that superseded those in the copied gaps. */
     public static boolean mayLackKeys(PartitionImage partition, int nodeId, CopiedGaps open) {
         return partition.hasLeader()
                 && partition.uncleanEpoch() > open.uncleanEpoch()
@@ -85,7 +89,8 @@ public final class Losses {
     }
 
     /**
-     * From which offset on a rebuild sets records aside, or {@link Adoption#NOTHING_LOST}. A follower's uncommitted records go at once.
+     * The offset from which a rebuild sets records aside, or {@link Adoption#NOTHING_LOST}. A follower's uncommitted records are just
+     * deleted.
      *
      * @param lostFrom the first offset of the log that the store lacks
      * @param committedTo up to where the log may have committed records

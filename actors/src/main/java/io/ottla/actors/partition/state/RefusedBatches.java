@@ -27,7 +27,7 @@ public final class RefusedBatches {
     private final Map<Key, Refusal> last = new LinkedHashMap<>();
     private volatile boolean empty = true;
 
-    /** A topic is the hash of its name or id, because the name of an unknown one may be long. A collision costs a retry. */
+    /** {@code topic} is the hash of the name or id, because an unknown topic's name may be long. A collision only costs a retry. */
     private record Key(long producerId, int topic, int partition) {}
 
     private record Refusal(short epoch, int firstSequence, int nextSequence, long atMs) {
@@ -84,17 +84,17 @@ public final class RefusedBatches {
         return empty;
     }
 
-    /** Notes a refusal of a replica, which takes batches in their order. With too many the oldest refusal is forgotten. */
+    /** Records a refusal by a replica, which handles batches in order. When the table is full, the oldest refusal is forgotten. */
     public synchronized void refused(TopicPartition partition, Batch batch, long nowMs) {
         put(new Key(batch.producerId(), partition.topic().hashCode(), partition.partition()), Refusal.of(batch, nowMs));
     }
 
-    /** Notes a batch that may not have reached a replica. Such batches are noted in any order, and their refusals add up. */
+    /** Records a refused batch that may not have reached a replica. Such batches come in any order, so their sequence ranges are merged. */
     public void withdrawn(TopicPartition partition, Batch batch, long nowMs) {
         add(new Key(batch.producerId(), partition.topic().hashCode(), partition.partition()), Refusal.of(batch, nowMs));
     }
 
-    /** The same for a topic whose id the node does not know. */
+    /** Records a refused batch for a topic id that the node does not know. It is merged with the producer's other refusals. */
     public void withdrawn(Uuid topicId, int partition, Batch batch, long nowMs) {
         add(new Key(batch.producerId(), topicId.hashCode(), partition), Refusal.of(batch, nowMs));
     }
@@ -117,7 +117,10 @@ public final class RefusedBatches {
         empty = false;
     }
 
-    /** Returns whether the batch directly follows a refused one. Unless it comes before them, its producer's refusals are forgotten. */
+    /**
+     * Returns whether the batch directly follows a refused one. Forgets its producer's refusals, unless the batch precedes the refused
+     * ones.
+     */
     public synchronized boolean arrived(TopicIdPartition id, Batch batch, long nowMs) {
         expire(nowMs);
         Key key = new Key(batch.producerId(), id.topic().hashCode(), id.partition());
@@ -133,7 +136,7 @@ public final class RefusedBatches {
         return refusal.isFollowedBy(batch);
     }
 
-    /** Forgets the refusals of producers that have gone elsewhere. */
+    /** Forgets old refusals, whose producers have moved to another node. */
     private void expire(long nowMs) {
         Iterator<Refusal> oldestFirst = last.values().iterator();
         while (oldestFirst.hasNext() && nowMs - oldestFirst.next().atMs() > KEEP_MS) {

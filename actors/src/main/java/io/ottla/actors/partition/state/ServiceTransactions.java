@@ -7,9 +7,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 
 /**
- * The registry and Connect write their durable topics in transactions. If a power failure took the coordinator's records and left theirs,
- * those transactions would hang, and their producers' epochs would fall behind those of the topics. So a replica of the transaction log is
- * durable once it takes a record of theirs.
+ * Recognises the transactions of the schema registry and of Connect, which write to topics that are fsynced. A power failure could lose the
+ * coordinator's records and keep the records in those topics. The transactions would then hang, and the coordinator's producer epochs would
+ * fall behind those in the topics. So a replica of the transaction log fsyncs every append once it has stored a record of such a
+ * transaction.
  */
 public final class ServiceTransactions {
     private static final List<ByteBuffer> ID_PREFIXES = List.of(
@@ -20,7 +21,7 @@ public final class ServiceTransactions {
 
     private ServiceTransactions() {}
 
-    /** Whether these checked batches of the transaction log have such a record. */
+    /** Whether these validated batches of the transaction log have a record with a transactional id of the registry or of Connect. */
     public static boolean areIn(MemoryRecords batches) {
         for (Record record : batches.records()) {
             ByteBuffer key = record.key();

@@ -8,10 +8,10 @@ import org.apache.kafka.common.TopicPartition;
  * back are not stalled.
  *
  * @param leader the node that it follows
- * @param duration how long it has had none
+ * @param duration the time without a successful fetch
  * @param reason the cause, in one line
  */
 public record StalledFollower(TopicPartition partition, int leader, Duration duration, String reason) {
-    /** Elections and restarts of a leader take less. */
+    /** Longer than an election or a leader's restart takes. */
     public static final Duration LIMIT = Duration.ofSeconds(10);
 }

@@ -19,22 +19,25 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Decides what a replica must do to its log so that it continues tiered storage (safety rules T7 to T9). Pure, and without memory. */
+/**
+ * Decides what a replica must do so that its log continues tiered storage without a gap or a conflict (safety rules T7 to T9). Pure and
+ * stateless.
+ */
 public final class TierAlignment {
     private TierAlignment() {}
 
     /** What must happen before the replica takes its role. */
     public enum Need {
         NOTHING,
-        /** A mirror's cut has yet to reach the store. */
+        /** The replica waits, because a mirror's truncation has not been applied to the store yet. */
         WAIT,
-        /** The log begins anew at the pointer's start. */
+        /** The log is emptied, and restarts at the tier pointer's start. */
         RESTART,
         /** The log is replaced by an empty one at the store's end. */
         REBUILD,
         /** The log's records must be compared with those of an {@link Adoption adopted} store. */
         COMPARE,
-        /** The log may lack the markers of transactions that have records in the store, or have others. */
+        /** Transactions with records in the store may lack their markers in the log, or have markers with the opposite outcome. */
         MARKERS,
         /** A rebuild would save a follower from copying what the store has. */
         SHORTCUT
@@ -43,7 +46,7 @@ public final class TierAlignment {
     /**
      * What a new leader needs.
      *
-     * @param producers those of the log; none for a mirror, which gets its markers from its source
+     * @param producers the producers that the log knows; none for a mirror, which gets its markers from its source
      */
     public static Need ofLeader(LogView log, TierPointer tier, List<ProducerStateSummary> producers) {
         Optional<TieredView> tiered = log.tiered();
@@ -89,7 +92,7 @@ public final class TierAlignment {
         return tier.history() > 0 && partition.emptied().contains(nodeId) && lacksStart(log, tier, 0);
     }
 
-    /** Whether a log has records and ends before the store does. It trims nothing, so on a full disk only a rebuild gives it room. */
+    /** Whether a log has records and ends before the store does. Such a log is never trimmed, so on a full disk only a rebuild frees space. */
     public static boolean isOvertaken(LogView log, TierPointer tier) {
         return log.tiered().isPresent()
                 && tier.hasRecords()
@@ -102,7 +105,7 @@ public final class TierAlignment {
         return log.localStartOffset() > Math.max(leaderStart, tier.next());
     }
 
-    /** A replica that has trimmed records which a cut has dropped from the store lacks them. */
+    /** What a replica needs after a mirror's truncation of the store. It may have trimmed records that the store has now dropped too. */
     private static Need afterCut(LogView log, TierPointer tier) {
         if (tier.cut().isPresent()) {
             return Need.WAIT;
@@ -114,7 +117,7 @@ public final class TierAlignment {
         return tier.hasRecords() ? Need.REBUILD : Need.RESTART;
     }
 
-    /** Whether the remedy would leave a follower without the producers that the store knows, so that it rebuilds instead. */
+    /** Whether a follower must rebuild instead of applying the remedy, which would lose the producer state that the store has. */
     public static boolean replaces(Remedy remedy, LogView log, TierPointer tier) {
         long offset = -1;
         if (remedy instanceof Remedy.RestartAt restart) {
@@ -125,7 +128,7 @@ public final class TierAlignment {
         return log.tiered().isPresent() && offset > tier.start() && offset <= tier.end();
     }
 
-    /** The first offset whose record a rebuild would delete although the store has another epoch there, or nothing. */
+    /** The first offset of the log whose record the store lacks: the store has another leader epoch there, or has ended. */
     public static long firstUnstored(LogView log, TierPointer tier, Handover handover) {
         long from = Math.max(tier.start(), log.localStartOffset());
         List<EpochStart> own = log.tiered().orElseThrow().epochs(from, log.logEndOffset());
@@ -151,7 +154,7 @@ public final class TierAlignment {
      * Whether a transaction that is open at the store's end has ended differently in this log (safety rule T8). Only a leader from an unclean
      * election can have such a marker.
      *
-     * @param aborted those of the log that touch the store's end
+     * @param aborted the log's aborted transactions that reach the store's end
      */
     public static boolean contradicts(
             List<AbortedTransaction> aborted, List<ProducerStateSummary> producers, Handover atEnd) {

@@ -10,8 +10,8 @@ import org.apache.kafka.common.protocol.Errors;
  *
  * @param producerId the producer of the batch
  * @param producerEpoch its epoch
- * @param addsPartition whether the partition is added with the batch: the transaction is of version 2, and its producer begins with sequence number 0
- *     in a partition that does not know it
+ * @param addsPartition whether the batch adds the partition to the transaction (transaction version 2). The producer must then begin with
+ *     sequence number 0 in a partition that does not know it
  * @param verify asks the transaction's coordinator, which may add the partition; any thread may answer
  */
 public record TransactionCheck(

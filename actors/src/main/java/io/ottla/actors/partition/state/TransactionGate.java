@@ -11,28 +11,28 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Lets a batch into an open transaction only, asking the transaction's coordinator when the log does not show that it is open. What the
- * same producer sends meanwhile waits behind, in order.
+ * Admits a transactional batch only while its transaction is open. If the log does not show that, the gate asks the transaction
+ * coordinator. Later batches of the same producer wait meanwhile, in order.
  *
- * <p>An answer holds only for the producer epoch that was asked about (safety rule G4). A batch of another epoch gets a question of its
- * own. A marker that is appended while the coordinator is being asked may have ended the very transaction: then it is asked again.
+ * <p>An answer is valid only for the producer epoch that was verified (safety rule G4), so a batch of another epoch needs its own request.
+ * A marker that is appended during a request may have ended that very transaction, so the request is then repeated.
  */
 public final class TransactionGate {
-    /** So many may wait for coordinators or have been let in without having written; beyond, producers come again. */
+    /** The most producers that wait for a coordinator; further ones get a retriable error. Also the most verifications that are remembered. */
     private static final int MAX_PRODUCERS = 10_000;
 
     private final Asker asker;
     private final Map<Long, Waiting> waiting = new HashMap<>();
     private final Map<Long, Short> verified = new LinkedHashMap<>();
 
-    /** Asks the coordinator, and has the gate told of the answer in the partition's own thread. */
+    /** Asks the coordinator. The answer must reach {@link TransactionGate#answered} on the partition's thread. */
     public interface Asker {
         void ask(TransactionCheck check);
     }
 
     private record Held(TransactionCheck check, Producers producers, Consumer<Errors> then) {}
 
-    /** The coordinator is being asked about the first of these. */
+    /** One producer's held batches. The coordinator is being asked about the first. */
     private static final class Waiting {
         private final Deque<Held> held = new ArrayDeque<>();
         private boolean askAgain;
@@ -88,7 +88,7 @@ public final class TransactionGate {
         }
     }
 
-    /** Calls back in order, up to the first batch that needs a question of its own. A callback may {@link #refuse} the rest. */
+    /** Calls back in order, up to the first batch that needs its own verification. A callback may {@link #refuse} the rest. */
     private void release(Deque<Held> held, short answeredEpoch, Errors error) {
         while (!held.isEmpty()) {
             Held first = held.element();
@@ -109,7 +109,7 @@ public final class TransactionGate {
         verified.put(check.producerId(), check.producerEpoch());
     }
 
-    /** A marker has been appended: what was verified before it says nothing any more. */
+    /** Records that a marker was appended, which invalidates the producer's earlier verification. */
     public void ended(long producerId) {
         verified.remove(producerId);
         Waiting asked = waiting.get(producerId);
@@ -118,7 +118,7 @@ public final class TransactionGate {
         }
     }
 
-    /** Sends everybody away who waits. */
+    /** Fails all held batches with this error, and forgets all verifications. */
     public void refuse(Errors error) {
         List<Waiting> all = List.copyOf(waiting.values());
         waiting.clear();

@@ -22,7 +22,7 @@ final class Alignment {
         return unexplained(log, sourceEnd);
     }
 
-    /** With {@code firstContact}, the records before the source's start were never due and do not count as lost. */
+    /** With {@code firstContact}, the mirror has never copied anything, so the records below the source's start do not count as lost. */
     static Trouble outOfRange(FollowerState.OwnLog log, SourceAnswer.OutOfRange range, boolean firstContact) {
         long start = range.logStartOffset();
         long end = range.highWatermark();
@@ -46,7 +46,7 @@ final class Alignment {
                 : "the older records";
     }
 
-    /** Truncating is not enough: the truncated records may have replaced older values of their keys. */
+    /** Turns a truncation into a full copy. In a compacted log, the truncated records may have replaced older values of their keys. */
     static Trouble ofCompactedLog(Trouble found) {
         return found.remedy()
                 .filter(cut -> cut.kind() == Cut.Kind.TRUNCATE)

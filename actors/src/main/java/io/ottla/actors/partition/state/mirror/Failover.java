@@ -50,7 +50,7 @@ final class Failover {
         }
         long copied = view.endOffsetForEpoch(closingEpoch - 1).endOffset();
         long end = Math.min(copied, divergedAt);
-        // The log also has the markers of earlier leaders.
+        // Reads the aborted transactions from the log, because earlier leaders may have appended some of the markers.
         return view.abortedTransactions(end, copied).map(aborted -> {
             long stable =
                     aborted.stream().mapToLong(AbortedTransaction::firstOffset).reduce(end, Math::min);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/** Decides when a partition that refuses producers has reached its final offset. */
+/** Decides when a frozen partition, which refuses producers, has reached its final offset. */
 public final class Freeze {
     private Freeze() {}
 

@@ -53,7 +53,7 @@ public final class MirrorLeader {
     private long commitBeforeFetch;
 
     /**
-     * Begins the epoch. A pending cut is made here, before any follower's progress counts (safety rule L5).
+     * Begins the leader epoch. A pending cut is applied here, before any follower's progress counts (safety rule L5).
      *
      * @param last this replica's progress when it last led the mirror
      */
@@ -126,8 +126,8 @@ public final class MirrorLeader {
             return;
         }
         if (answer.keepsAll() && log.config().isCompacted() && answer.records().sizeInBytes() > 0) {
-            // The cleaner would remove records that the source keeps. The keeper copies the setting, or says why it
-            // cannot.
+            // The cleaner would remove records that the source keeps. Wait until the link's keeper has copied the
+            // source's cleanup policy; the keeper reports it if it cannot.
             pausedAtMs = nowMs;
             return;
         }
@@ -176,7 +176,10 @@ public final class MirrorLeader {
         }
     }
 
-    /** Such a cut drops whole entries from the store, which the source may no longer have. So an operator must accept it. */
+    /**
+     * Whether the cut removes records from tiered storage. It drops whole entries, which the source may no longer have, so an operator must
+     * accept it.
+     */
     private boolean reachesIntoTier(MirroredPartition.Cut due) {
         return due.kind() != MirroredPartition.Cut.Kind.SKIP
                 && log.view()
@@ -186,7 +189,7 @@ public final class MirrorLeader {
                         .isPresent();
     }
 
-    /** A source whose errors keep changing must not flood the journal, so a reason stays for a while. */
+    /** Pauses fetching and records the reason. A reason is kept for a while, so that changing errors do not flood the metadata journal. */
     private void retry(Trouble.Kind kind, String reason, long nowMs) {
         pausedAtMs = nowMs;
         Trouble.Kind shown = wanted.trouble().map(Trouble::kind).orElse(null);

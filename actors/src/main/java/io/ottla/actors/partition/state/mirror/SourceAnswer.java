@@ -11,7 +11,7 @@ public sealed interface SourceAnswer {
      * Unchecked batches, possibly none.
      *
      * @param logStartOffset the source's first offset
-     * @param highWatermark the source's
+     * @param highWatermark the source's high watermark
      * @param leaderEpoch the epoch of the source's leader, or -1
      * @param tombstonesMs how long the source keeps a tombstone; empty if it does not compact, or does not tell
      * @param keepsAll whether the source is known not to compact, and the mirror is to take that setting
@@ -29,12 +29,12 @@ public sealed interface SourceAnswer {
             this(records, logStartOffset, highWatermark, leaderEpoch, OptionalLong.empty(), false);
         }
 
-        /** The same batches for a mirror that does not delete with its source. */
+        /** Returns a copy without the source's log start, for a mirror that keeps records which its source deletes. */
         public Batches withoutLogStart() {
             return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs, keepsAll);
         }
 
-        /** The same batches for a mirror that has its own cleanup policy. */
+        /** Returns a copy with {@code keepsAll} off, for a mirror that has its own cleanup policy. */
         public Batches forOwnPolicy() {
             return new Batches(records, logStartOffset, highWatermark, leaderEpoch, tombstonesMs, false);
         }
@@ -49,7 +49,7 @@ public sealed interface SourceAnswer {
      * @param ownRetention whether the mirror is meant to keep records that its source deletes
      */
     record OutOfRange(long logStartOffset, long highWatermark, boolean ownRetention) implements SourceAnswer {
-        /** For a mirror that deletes with its source. */
+        /** The answer for a mirror that follows its source's log start. */
         public OutOfRange(long logStartOffset, long highWatermark) {
             this(logStartOffset, highWatermark, false);
         }

@@ -16,26 +16,26 @@ final class SourceLag {
     private long sourceEnd;
     private long sourceEndAtMs;
 
-    /** An earlier end of the source. It stays until it is reached, because a busy source's newest end never is. */
+    /** An earlier high watermark of the source. It is kept until the mirror reaches it, because a busy source's newest one is never reached. */
     private long goal;
 
     private long goalAtMs;
     private long copiedRecords;
     private long copiedBytes;
 
-    /** Whether {@link #syncedAtMs} is the last such time. A stored one may be as old as the mirror. */
+    /** Whether {@link #syncedAtMs} really is the last time in sync. The time in the metadata may be as old as the mirror. */
     private boolean timeIsKnown;
 
     private boolean stopIsStored;
     private OptionalLong sourceTombstonesMs = OptionalLong.empty();
 
-    /** {@code handedOverMs} is the time that this replica knew in the previous epoch, or 0. */
+    /** {@code handedOverMs} is the last time in sync that this replica knew in the previous leader epoch, or 0. */
     SourceLag(MirroredPartition stored, long handedOverMs) {
         boolean continues =
                 handedOverMs > 0 && stored.syncedAtMs() > 0 && stored.cut().isEmpty();
         syncedAtMs = continues ? Math.max(handedOverMs, stored.syncedAtMs()) : stored.syncedAtMs();
         sourceEnd = stored.trouble().map(Trouble::sourceEndOffset).orElse(-1L);
-        // A leader that saw the source before its trouble has stored the time with it.
+        // If the stored trouble has a source offset, an earlier leader stored an exact time together with it.
         timeIsKnown = continues || sourceEnd >= 0;
     }
 
@@ -82,7 +82,10 @@ final class SourceLag {
         return nowMs - syncedAtMs > Math.max(RESOLUTION_MS, keptMs);
     }
 
-    /** Updates the stored time at first, whenever copying stops, and for compacted topics four times per {@code delete.retention.ms}. */
+    /**
+     * Updates the time in sync for the metadata: initially, whenever copying stops, and for compacted topics four times per
+     * {@code delete.retention.ms}.
+     */
     MirroredPartition store(MirroredPartition state, LogConfig config, boolean stopped) {
         long newerMs = syncedAtMs - state.syncedAtMs();
         boolean due = state.syncedAtMs() == 0
