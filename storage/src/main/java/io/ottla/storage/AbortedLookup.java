@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds the aborted transactions that a reader of a view must know of, in the transaction indexes. Any thread. */
+/** Looks up the aborted transactions for a read_committed reader in the transaction indexes of a view. Any thread. */
 record AbortedLookup(LogView view) {
     /** See {@link LogView#abortedTransactions(long, long)}. */
     Optional<List<AbortedTransaction>> between(long from, long to) {
@@ -40,7 +40,7 @@ record AbortedLookup(LogView view) {
                     .filter(transaction -> transaction.lastOffset() >= from && transaction.firstOffset() < end)
                     .toList());
         }
-        // Finding the slice's end reads the index, which most logs can do without.
+        // Finding the slice's end reads the offset index, so it is skipped in a log without holes or aborts.
         long to = !view.holes().isEmpty() || hasAbortedTransactionsFrom(from)
                 ? Math.min(maxOffsetExclusive, endOf(slice))
                 : maxOffsetExclusive;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Batches that are written together, and what they will change besides the log file. A control batch is a chunk of its own, so that what it ends is
- * known before anything is written.
+ * Batches that are written together, with the producer state that they change. A control batch is a chunk of its own, so that the transaction
+ * it ends is known before the write.
  */
 final class AppendChunk {
     private final ByteBuffer bytes;
@@ -43,7 +43,7 @@ final class AppendChunk {
         records = count;
     }
 
-    /** The first chunk of the remaining bytes, which start with a batch; they are left behind it. */
+    /** Takes the first chunk from a buffer that is positioned at a batch, and advances the position past the chunk. */
     static AppendChunk takeFrom(ByteBuffer batches) {
         int start = batches.position();
         int end = start + BatchHeader.sizeInBytes(batches, start);
@@ -66,12 +66,12 @@ final class AppendChunk {
         return bytes;
     }
 
-    /** The producers' data batches. */
+    /** The data batches that have a producer id. */
     List<SequencedBatch> sequenced() {
         return sequenced;
     }
 
-    /** The transaction's end that this chunk is. */
+    /** The transaction marker, if this chunk is one. */
     Optional<TransactionMarker> marker() {
         return marker;
     }

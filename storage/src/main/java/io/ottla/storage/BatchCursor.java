@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /**
- * Walks the batches of a segment's file from one header to the next, through one window. It stops at the end of the range, or at the first bytes that
- * cannot be a batch ({@link #isIntact} tells which). One thread.
+ * Iterates over the batches of a segment file through one read buffer, the window. It stops at the end of the range, or at the first bytes
+ * that cannot be a batch; {@link #isIntact} distinguishes the two. One thread.
  */
 public final class BatchCursor {
     /** Window for finding one offset: about the distance of two index entries. */
@@ -46,7 +46,7 @@ public final class BatchCursor {
         this.window = window.limit(0);
     }
 
-    /** Has it pass over the damaged bytes of these holes, which are in order. */
+    /** Makes the cursor skip the damaged bytes of these holes, which must be in order. */
     BatchCursor skipping(List<DamagedBytes> holes) {
         skipped = holes;
         return this;
@@ -75,7 +75,7 @@ public final class BatchCursor {
         return this;
     }
 
-    /** Whether nothing but whole batches has been met so far. */
+    /** False if the cursor has stopped at bytes that are not a complete batch. Checksums are not checked. */
     public boolean isIntact() {
         return intact;
     }
@@ -121,12 +121,12 @@ public final class BatchCursor {
         return BatchHeader.isControl(window, header());
     }
 
-    /** The current header in a buffer of its own (shared content, valid until the next call). */
+    /** The current batch's header. The result shares the window, so it is valid only until the next call. */
     public ByteBuffer headerBytes() throws IOException {
         return slice(position, BatchHeader.BYTES);
     }
 
-    /** The whole current batch (shared content, valid until the next call). */
+    /** The whole current batch. The result shares the window, so it is valid only until the next call. */
     public ByteBuffer batchBytes() throws IOException {
         return slice(position, sizeInBytes());
     }
@@ -137,7 +137,7 @@ public final class BatchCursor {
         if (size <= SCAN_WINDOW) {
             return BatchHeader.computeCrc(slice(position, size), 0, size) == stored;
         }
-        // A damaged length may claim gigabytes: those are read piece by piece.
+        // A damaged length may claim gigabytes, so a large batch is read piece by piece.
         CRC32C crc = new CRC32C();
         for (int at = position + BatchHeader.CRC_START; at < position + size; ) {
             int length = Math.min(SCAN_WINDOW, position + size - at);
@@ -155,22 +155,22 @@ public final class BatchCursor {
         }
     }
 
-    /** Whether its offsets lie in {@code [expected, endOffset)}, and agree with the next batch's. No checksum covers them. */
+    /** Whether the batch's offsets, which no checksum covers, lie in {@code [expected, endOffset)} and agree with the next batch. */
     boolean fits(long expected, long endOffset) throws IOException {
         return lastOffset() < endOffset
                 && (baseOffset() == expected || (baseOffset() > expected && !isContradicted(expected)));
     }
 
     /**
-     * Whether the next batch shows that the current one's base offset is damaged. Behind a gap of compaction the offsets go on rising; behind
-     * a damaged base offset they fall back towards the {@code expected} one.
+     * Whether the next batch shows that the current one's base offset is damaged. After a compaction gap the offsets keep rising. After a
+     * damaged base offset they fall back towards the {@code expected} one.
      */
     boolean isContradicted(long expected) throws IOException {
         long following = peekNextBaseOffset().orElse(Long.MAX_VALUE);
         return following >= expected && following <= lastOffset() && isNextIntact();
     }
 
-    /** The base offset of the batch behind the current one; empty at the end of the range. */
+    /** The base offset of the batch after the current one; empty at the end of the range. */
     private OptionalLong peekNextBaseOffset() throws IOException {
         return end - next < BatchHeader.BYTES
                 ? OptionalLong.empty()
@@ -182,13 +182,13 @@ public final class BatchCursor {
         return intactAt(next).isPresent();
     }
 
-    /** The leader epoch of the batch behind the current one, if that has the right checksum. */
+    /** The leader epoch of the next batch, if that batch has the right checksum. */
     OptionalInt nextLeaderEpoch() throws IOException {
         Optional<BatchCursor> behind = intactAt(next);
         return behind.isPresent() ? OptionalInt.of(behind.get().leaderEpoch()) : OptionalInt.empty();
     }
 
-    /** A cursor on the batch at this position, if that has the right checksum. */
+    /** A cursor on the batch at this position, if that batch has the right checksum. */
     Optional<BatchCursor> intactAt(int start) throws IOException {
         BatchCursor other = new BatchCursor(channel, start, end, LOOKUP_WINDOW);
         return other.next() && other.crcMatches() ? Optional.of(other) : Optional.empty();
@@ -206,18 +206,18 @@ public final class BatchCursor {
                 && BatchHeader.hasValidOffsets(window, at);
     }
 
-    /** The index of the current header. A header fits every window, so this never replaces {@link #window}. */
+    /** The current header's index in the window. A header fits every window, so this never replaces {@link #window}. */
     private int header() throws IOException {
         return load(position, BatchHeader.BYTES);
     }
 
-    /** These bytes of the file. Loading may replace {@link #window}, so the field is read afterwards. */
+    /** Returns these bytes of the file. Loading may replace {@link #window}, so the field is read after the load. */
     private ByteBuffer slice(int from, int bytes) throws IOException {
         int index = load(from, bytes);
         return window.slice(index, bytes);
     }
 
-    /** The index in the window of the byte at this file position, with so many bytes following. */
+    /** Loads this range of the file unless the window has it, and returns the range's index in the window. */
     private int load(int from, int bytes) throws IOException {
         if (from < windowPosition || from + bytes > windowPosition + window.limit()) {
             if (bytes > window.capacity()) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A fsynced segment that will replace some segments of the log. Its files end in {@link LogCompaction#suffix}. Written
- * on a cleaner thread and handed to the log's owner.
+ * An fsynced segment that will replace some segments of the log. Its files end in {@link LogCompaction#suffix}. Written on a cleaner thread
+ * and handed to the log's owner.
  */
 public final class CompactedSegment {
     private final LogCompaction compaction;
@@ -38,22 +38,21 @@ public final class CompactedSegment {
         return written.writtenMs();
     }
 
-    /** Whether there is a file of this kind. */
     boolean has(String kind) {
         return !kind.equals(SegmentFiles.TRANSACTION_INDEX) || written.aborted().count() > 0;
     }
 
-    /** Its size. */
+    /** The size of its log file. */
     public int bytes() {
         return written.size();
     }
 
-    /** Whether its fate is the caller's to decide: it is put in place or discarded, by whoever asks first. */
+    /** Claims the segment, either to swap it in or to discard it. Only the first caller gets true. */
     boolean decide() {
         return decided.compareAndSet(false, true);
     }
 
-    /** Deletes the files, which nobody needs, unless the owner is putting them in place after all. */
+    /** Deletes the files, unless the log's owner has already claimed them for a swap. */
     void discard(Disk disk, Path directory) throws IOException {
         if (decide()) {
             written.markGone();

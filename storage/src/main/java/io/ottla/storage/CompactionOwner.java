@@ -1,10 +1,10 @@
 package io.ottla.storage;
 
-/** The thread that owns a log, as a compaction on another thread sees it. Each call waits until the owner has done it, and returns what it said. */
+/** The thread that owns a log, as seen from a cleaner thread. Each call blocks until the owner has executed it. */
 public interface CompactionOwner {
-    /** Has {@link PartitionLog#replaceSegments} called. Returns false when the log has changed so that the work is void. */
+    /** Runs {@link PartitionLog#replaceSegments} on the owner's thread. Returns false if the compaction is cancelled. */
     boolean replace(CompactedSegment compacted);
 
-    /** Has {@link PartitionLog#finishCompaction} called. */
+    /** Runs {@link PartitionLog#finishCompaction} on the owner's thread. */
     void finish(LogCompaction compaction, long endOffset);
 }

@@ -3,12 +3,12 @@ package io.ottla.storage;
 /**
  * The result of a compaction.
  *
- * @param isVoid whether the log was cut, or lost segments, meanwhile: then only part of the work counts, or none
+ * @param isVoid whether a truncation, a segment deletion or a full disk ended it early; some segments may still have been replaced
  * @param endOffset everything below has been compacted
  * @param bytesBefore size of the segments replaced
- * @param bytesAfter size of those in their place
+ * @param bytesAfter size of the new segments
  * @param recordsRead records looked at
- * @param keys different keys among the records that were new
+ * @param keys distinct keys among the dirty records
  * @param recordsWithoutKey records dropped because they have no key
  */
 public record CompactionResult(

@@ -2,7 +2,7 @@ package io.ottla.storage;
 
 import io.ottla.storage.disk.StorageException;
 
-/** A reader needs what was in a {@link Hole}. The disk works, and the node's warnings name the log. */
+/** A read needs records that were in a {@link Hole}. The disk has not failed, and the node's warnings already name the log. */
 public final class DamagedLogException extends StorageException {
     private static final long serialVersionUID = 1;
 

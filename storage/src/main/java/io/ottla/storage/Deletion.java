@@ -3,8 +3,8 @@ package io.ottla.storage;
 import io.ottla.storage.disk.StorageException;
 
 /**
- * Files that have left the log and wait to be deleted. To be run once, {@link #delayMs} after it was handed out, on a thread that may block; if that
- * never happens, the next opening of the log directory deletes them.
+ * Deletes files that are no longer part of a log. Run it once, {@link #delayMs} after it was returned, on a thread that may block. If it
+ * never runs, the next opening of the log directory deletes the files.
  */
 public final class Deletion implements Runnable {
     private final String what;

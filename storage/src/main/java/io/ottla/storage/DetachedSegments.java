@@ -32,7 +32,7 @@ public final class DetachedSegments implements AutoCloseable {
 
     private final Path root;
     private final FileHandles handles;
-    /** Begins at random, so that no name repeats another process's even if somebody has deleted the lock file. */
+    /** Starts at a random number, so that file names differ from another process's even if the lock file was deleted. */
     private final AtomicLong created =
             new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
 
@@ -41,13 +41,13 @@ public final class DetachedSegments implements AutoCloseable {
 
     private record Claim(Path folder, AutoCloseable lock) {}
 
-    /** Touches no file. */
+    /** Creates no file or folder yet. */
     public DetachedSegments(Disk disk, Path root) {
         this.root = root;
         this.handles = new FileHandles(disk, MAX_OPEN_FILES, PageCache.ofThisMachine());
     }
 
-    /** Locks a folder unless it has one, and deletes the segments of processes that have ended. Other files stay. */
+    /** Returns this process's folder. The first call locks it, and deletes the segments, but no other files, of ended processes. */
     public synchronized Path claim() throws IOException {
         if (closed) {
             throw new IOException("the node is stopping");
@@ -56,7 +56,7 @@ public final class DetachedSegments implements AutoCloseable {
             return claim.folder();
         }
         handles.disk().createPrivateDirectory(root);
-        // Version 0.2.0 has left its segments here.
+        // Version 0.2.0 kept its segments directly in the root.
         clear(root);
         Claim own = null;
         for (int number = 1; number <= MAX_FOLDERS; number++) {
@@ -78,7 +78,7 @@ public final class DetachedSegments implements AutoCloseable {
         return own.folder();
     }
 
-    /** Null if the folder is another process's, or another user's. */
+    /** Returns null if another process has locked the folder, or another user owns it. */
     private @Nullable Claim lockAndClear(Path folder) throws IOException {
         handles.disk().createPrivateDirectory(folder);
         Claim free;
@@ -112,7 +112,7 @@ public final class DetachedSegments implements AutoCloseable {
         }
     }
 
-    /** Leaves the folder to the next process. */
+    /** Unlocks the folder, so that another process can use it. */
     @Override
     public synchronized void close() throws IOException {
         Claim held = claim;
@@ -139,7 +139,7 @@ public final class DetachedSegments implements AutoCloseable {
         Path directory = claim();
         String suffix = "." + created.incrementAndGet() + SUFFIX;
         Segment segment = new Segment(handles, directory, firstOffset, suffix, Map.of(), 0);
-        // Somebody may have deleted the folder.
+        // The folder may have been deleted from outside.
         handles.disk().createPrivateDirectory(directory);
         try (FileChannel channel =
                 handles.disk().createPrivateFile(segment.log().path())) {

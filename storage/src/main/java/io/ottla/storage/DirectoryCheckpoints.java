@@ -30,10 +30,10 @@ public final class DirectoryCheckpoints {
     private final Map<TopicPartition, Long> logStarts;
     private final Map<TopicPartition, Long> highWatermarks;
     private final Map<TopicPartition, Long> cleaned;
-    // Whether the file of the cleaner differs from what is known here.
+    // Whether the offsets in memory differ from the cleaner's checkpoint file.
     private boolean cleanedUnwritten;
 
-    /** Has at most one entry for each thread that flushes. */
+    /** New log start offsets that wait for a write: at most one for each flushing thread. */
     private final Queue<Raised> raised = new ConcurrentLinkedQueue<>();
 
     private boolean startsUnwritten;
@@ -55,7 +55,7 @@ public final class DirectoryCheckpoints {
         return new DirectoryCheckpoints(disk, directory);
     }
 
-    /** Writes what these logs say of themselves, and what is known of others. */
+    /** Updates the offsets of these logs, and writes the checkpoint files. Other logs keep their last known offsets. */
     public synchronized void write(Collection<PartitionLog> logs) throws IOException {
         for (PartitionLog log : logs) {
             LogView view = log.view();
@@ -67,8 +67,8 @@ public final class DirectoryCheckpoints {
     }
 
     /**
-     * Makes a new start of the log durable, unless the log has left the directory or was cut below it meanwhile. The callers that
-     * wait for the file together share one write.
+     * Checkpoints a higher log start offset, unless the log has left the directory or was truncated below it meanwhile. Concurrent callers
+     * share one write.
      */
     void raiseLogStart(LogState log, long offset) throws IOException {
         raised.add(new Raised(log, offset));
@@ -86,13 +86,13 @@ public final class DirectoryCheckpoints {
         }
     }
 
-    /** On return the file tells of no lower start. */
+    /** Raises the partition's log start offset to at least this one, and writes the checkpoint file. */
     public synchronized void raiseLogStart(TopicPartition partition, long offset) throws IOException {
         logStarts.merge(partition, offset, Math::max);
         writeLogStarts();
     }
 
-    /** On a full disk the next {@link #write} does it, because deleting must need no room. */
+    /** A deletion must work on a full disk, so there the write is left to the next {@link #write}. */
     private void writeLogStarts() throws IOException {
         startsUnwritten = !writeIfRoom(logStartFile, logStarts);
     }
@@ -108,22 +108,22 @@ public final class DirectoryCheckpoints {
         }
     }
 
-    /** These logs are durable below these offsets. On a full disk the next {@link #write} stores that. */
+    /** Raises and checkpoints these recovery points. On a full disk the next {@link #write} stores them. */
     synchronized void raiseRecoveryPoints(Map<TopicPartition, Long> offsets) throws IOException {
         offsets.forEach((partition, offset) -> recoveryPoints.merge(partition, offset, Math::max));
         boolean unused = writeIfRoom(recoveryPointFile, recoveryPoints);
     }
 
-    /** A log is about to be cut to these offsets; on return no file tells of higher ones. */
+    /** Call before a truncation. On return no checkpoint file has higher offsets than these for the partition. */
     synchronized void lower(TopicPartition partition, long recoveryPoint, long logStart, long highWatermark)
             throws IOException {
         lowerRecoveryPoint(partition, recoveryPoint);
-        // Never deleted: without it, records removed by DeleteRecords would be readable again.
+        // This file is never deleted: without it, records removed by DeleteRecords would be readable again.
         logStartFile.lower(logStarts, partition, logStart);
         lowerOrDelete(highWatermarkFile, highWatermarks, partition, highWatermark);
     }
 
-    /** Files below this offset are about to be made anew: on return the file tells of no higher recovery point. */
+    /** Call before files from this offset on are rebuilt. On return the checkpointed recovery point is at most this offset. */
     synchronized void lowerRecoveryPoint(TopicPartition partition, long offset) throws IOException {
         lowerOrDelete(recoveryPointFile, recoveryPoints, partition, offset);
     }
@@ -142,7 +142,7 @@ public final class DirectoryCheckpoints {
         cleanedUnwritten |= cleaned.keySet().retainAll(present);
     }
 
-    /** As {@link #forget}, of the files, too: another log of this name is about to begin. */
+    /** Removes the partition's offsets from memory and from the files, because a new log with the same name is about to be created. */
     public synchronized void forgetForGood(TopicPartition partition) throws IOException {
         forget(partition);
         if (Stream.of(recoveryPointFile, logStartFile, highWatermarkFile, cleanedFile)
@@ -163,24 +163,24 @@ public final class DirectoryCheckpoints {
         return highWatermarks.getOrDefault(partition, 0L);
     }
 
-    /** Everything below is compacted; 0 when that is not known. */
+    /** The offset below which the log is compacted; 0 if unknown. */
     synchronized long cleanedTo(TopicPartition partition) {
         return cleaned.getOrDefault(partition, 0L);
     }
 
-    /** Notes where a compaction has come to; {@link #writeCleaned} makes it last. */
+    /** Records in memory how far the log is compacted. {@link #writeCleaned} stores it. */
     synchronized void cleaned(TopicPartition partition, long offset) {
         cleaned.put(partition, offset);
         cleanedUnwritten = true;
     }
 
-    /** A log ends here: what comes behind will not be compacted, even if this offset was passed before. On return no file says otherwise. */
+    /** Caps the cleaner's checkpoint at the log end offset, in the file too, so that later appends do not count as compacted. */
     synchronized void lowerCleaned(TopicPartition partition, long endOffset) throws IOException {
         cleanedUnwritten |= cleanedTo(partition) > endOffset;
         lowerOrDelete(cleanedFile, cleaned, partition, endOffset);
     }
 
-    /** Writes where compactions have come to, if that has changed. */
+    /** Writes the cleaner's checkpoint file if its offsets have changed. */
     synchronized void writeCleaned() throws IOException {
         if (cleanedUnwritten) {
             cleanedFile.write(cleaned);

@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The leader epochs that a log's batches carry. No checksum covers them, so they replace the log's own only if they never fall. One thread.
- */
+/** Collects the batches' leader epochs. No checksum covers them, so they replace the checkpoint only if they never fall. One thread. */
 final class EpochRuns implements SegmentSurvey.Visitor {
     private final List<Run> runs = new ArrayList<>();
     private boolean fall;
@@ -32,7 +30,7 @@ final class EpochRuns implements SegmentSurvey.Visitor {
         return fall;
     }
 
-    /** Whether the batches are to blame. So is a last one that alone has a newer epoch than the log knows. */
+    /** Whether the batches are damaged, not the checkpoint: their epochs decrease, or the last batch alone has an unknown, newer one. */
     boolean areDamaged(LeaderEpochs known) {
         Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
         return fall
@@ -41,7 +39,7 @@ final class EpochRuns implements SegmentSurvey.Visitor {
                         && last.epoch > known.latest().orElse(-1));
     }
 
-    /** These epochs, without what contradicts the batches and with what they lack. Epochs without batches here stay where they fit. */
+    /** Returns the known epochs, corrected to match the batches. A known epoch without batches stays unless a batch contradicts it. */
     LeaderEpochs correct(LeaderEpochs known) {
         LeaderEpochs corrected = LeaderEpochs.EMPTY;
         long lastOffset = -1;

@@ -16,9 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pending fsync that makes all records below {@link #endOffset} survive a power failure. Made by
- * {@link PartitionLog#prepareFlush} on the log's thread, forced once on any other, then handed back to
- * {@link PartitionLog#flushed}.
+ * A pending fsync that makes all records below {@link #endOffset} survive a power failure. Made by {@link PartitionLog#prepareFlush} on the
+ * log's thread, forced once on any other thread, then handed back to {@link PartitionLog#flushed}.
  */
 public final class FlushTicket {
     private final Disk disk;
@@ -61,10 +60,10 @@ public final class FlushTicket {
         this.part = part;
     }
 
-    /** A start of the log that its checkpoint lacks. */
+    /** A log start offset that is not checkpointed yet. */
     record NewStart(LogState log, long offset) {}
 
-    /** Also has it write this start. Comes before it is handed out. */
+    /** Makes {@link #force} also checkpoint this log start offset. Call before the ticket leaves the log's thread. */
     void include(NewStart start) {
         newStart = start;
     }
@@ -79,7 +78,7 @@ public final class FlushTicket {
         return endOffset;
     }
 
-    /** The indexes of the segments below are covered, too. */
+    /** The flush also covers the indexes of the segments below this offset. */
     long indexedTo() {
         return indexedTo;
     }
@@ -88,7 +87,7 @@ public final class FlushTicket {
         return part;
     }
 
-    /** Whether it shares one fsync of the {@link WriteAheadLog} with the other tickets that wait. Those should be forced on one thread. */
+    /** Whether the ticket shares one fsync of the {@link WriteAheadLog} with other tickets. Force such tickets on one thread. */
     public boolean isWrittenAhead() {
         return entry() != null;
     }
@@ -102,8 +101,8 @@ public final class FlushTicket {
     }
 
     /**
-     * Blocks until the disk has it all. To be called exactly once. Throws {@link StorageException}: after that the directory counts as failed. Does nothing
-     * where the log was closed before this began, which has forced everything.
+     * Blocks until the flush is on disk. Call exactly once. After a {@link StorageException} the directory counts as failed. Does nothing if
+     * the log was closed first, because closing has flushed everything.
      */
     public void force() {
         if (!begun.compareAndSet(false, true)) {
@@ -120,14 +119,14 @@ public final class FlushTicket {
         }
     }
 
-    /** Whether {@link #force} has ended, well or not. */
+    /** Whether {@link #force} has returned or thrown. */
     boolean isOver() {
         return outcome.isDone();
     }
 
     /**
-     * The log is being closed. Returns false where the forcing has not begun, and never will; else waits for it, and throws what it threw: the disk tells
-     * of an error once, so that who forces the same files after it hears of none.
+     * Called when the log closes. Cancels a flush that has not begun, and returns false. Otherwise waits for the flush and throws if it
+     * failed: the kernel reports a write-back error only once, so the closing fsync would not see it.
      */
     boolean awaitOrVoid() {
         if (begun.compareAndSet(false, true)) {
@@ -188,7 +187,7 @@ public final class FlushTicket {
         try {
             disk.syncDirectory(folder);
         } catch (NoSuchFileException deletedMeanwhile) {
-            // The partition has been deleted: there is nothing to keep.
+            // The partition was deleted, so there is nothing to fsync.
             return;
         }
     }
@@ -198,10 +197,10 @@ public final class FlushTicket {
         try {
             opened = disk.open(file, Disk.Mode.READ_WRITE);
         } catch (NoSuchFileException deletedMeanwhile) {
-            // Its segment has left the log, and the file with it: there is nothing to keep.
+            // The file was deleted with its segment, so there is nothing to fsync.
             return;
         } catch (IOException failure) {
-            // The process may have too many open files, which says nothing of the disk.
+            // This is no disk failure: the process may have too many open files.
             throw new StorageException(file + ": cannot be opened for fsync", failure);
         }
         try (opened) {

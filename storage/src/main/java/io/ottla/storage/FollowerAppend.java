@@ -17,7 +17,7 @@ final class FollowerAppend {
         this.writer = writer;
     }
 
-    /** Whether these batches begin below an empty log's end: the leader's log starts within its first batch, which only comes as a whole. */
+    /** Whether the log is empty and its end offset lies inside the first batch, as when the leader's log starts within that batch. */
     boolean startsWithinFirstBatch(ByteBuffer batches) {
         int at = batches.position();
         return log.startOffset == log.endOffset
@@ -26,7 +26,7 @@ final class FollowerAppend {
                 && BatchHeader.lastOffset(batches, at) >= log.endOffset;
     }
 
-    /** Appends whole batches; what was written before the disk became full stays. */
+    /** Appends whole batches. If the disk fills up, the chunks that were already written stay. */
     AppendResult append(ByteBuffer batches, long nowMs) {
         Optional<Rejected> rejected = FollowerBatches.check(batches, log.endOffset);
         if (rejected.isPresent()) {
@@ -52,7 +52,7 @@ final class FollowerAppend {
                 : new Appended(firstOffset, log.endOffset - 1, BatchHeader.NONE, log.logStart(), false, bytes, records);
     }
 
-    /** An epoch in which this replica led without writing must not claim the older records that follow. */
+    /** Drops a newer epoch in which this replica led but wrote nothing. Otherwise the fetched records would count as that epoch's. */
     private void dropEmptyEpochAbove(int epoch) {
         if (epoch >= 0 && epoch < log.epochs().latest().orElse(-1)) {
             log.changeEpochs(log.epochs().truncateFromEnd(log.endOffset));

@@ -13,8 +13,8 @@ final class FollowerBatches {
     private FollowerBatches() {}
 
     /**
-     * Where the batches end that may be written: before a batch that did not arrive whole, and before one of a later epoch than the leader's, which
-     * must come from a leader this follower does not know yet.
+     * Returns the index at which the usable batches end: before an incomplete batch, or before a batch with an epoch above
+     * {@code leaderEpoch}. Such a batch comes from a leader that this follower does not know yet.
      */
     static int usableEnd(ByteBuffer records, int leaderEpoch) {
         int at = records.position();
@@ -25,7 +25,7 @@ final class FollowerBatches {
                 return at;
             }
             if (size < BatchHeader.BYTES) {
-                // A length that no batch has: left in, for the check to name it.
+                // An impossible length. The batch stays in, so that check() rejects it with a reason.
                 return records.limit();
             }
             at += size;

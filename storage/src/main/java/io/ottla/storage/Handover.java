@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What an empty log must know to go on from an offset as if it had the records before it.
+ * The state that an empty log needs to continue at an offset as if it had the earlier records.
  *
  * @param epochs the leader epochs of those records
  * @param producers the content of a producer snapshot at the offset

@@ -4,13 +4,13 @@ import io.ottla.storage.recovery.Range;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The offsets {@code [from, to)}, which a log has held and cannot serve (safety rule R11). */
+/** The offsets {@code [from, to)}, whose records a log should have but cannot serve (safety rule R11). */
 public sealed interface Hole {
     long from();
 
     long to();
 
-    /** What is wrong, for people. */
+    /** Describes the damage for an operator. */
     default String describe() {
         String why = this instanceof DamagedBytes bytes
                 ? "the bytes " + bytes.start() + " to " + (bytes.end() - 1) + " of "
@@ -23,7 +23,7 @@ public sealed interface Hole {
     /**
      * A hole between two segments.
      *
-     * @param undecidedFrom where the first transaction begins whose marker may have been in the hole; {@code from} without one
+     * @param undecidedFrom the first offset of the earliest transaction whose marker may have been in the hole; {@code from} if none
      */
     record MissingRange(long from, long to, long undecidedFrom) implements Hole {}
 
@@ -33,7 +33,7 @@ public sealed interface Hole {
             return new DamagedBytes(range.from(), range.to(), range.segment(), range.start(), range.end());
         }
 
-        /** The holes of this kind, in order. */
+        /** Selects the holes that lie within a segment file, in order. */
         public static List<DamagedBytes> in(List<Hole> holes) {
             return holes.stream()
                     .filter(DamagedBytes.class::isInstance)

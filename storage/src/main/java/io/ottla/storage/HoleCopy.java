@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Reads the batches of one hole from other replicas, each from whichever has it. A batch is taken if it is intact, begins at the next
- * offset, and has the leader epoch that this log knows for that offset: then it is the one that was here. One thread.
+ * Fetches the batches of one hole from whichever replica has them. A batch is accepted if it is intact, begins at the next offset, and has
+ * the leader epoch that this log knows for that offset. Such a batch is the one that was lost. One thread.
  */
 final class HoleCopy {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -42,7 +42,7 @@ final class HoleCopy {
         return next;
     }
 
-    /** Whether the last read found only other batches than this log had, as after a compaction. */
+    /** Whether the last read found only batches that differ from the lost ones, as after a compaction. */
     boolean differs() {
         return differs;
     }
@@ -52,7 +52,7 @@ final class HoleCopy {
         return hasTransactions;
     }
 
-    /** The next batches; none at the end, or if no replica has them now. */
+    /** Returns the next batches. The buffer is empty at the end of the hole, or if no replica serves them now. */
     ByteBuffer read() {
         differs = false;
         for (int index = 0; index < sources.size() && next < to; index++) {
@@ -81,7 +81,7 @@ final class HoleCopy {
         return bytes.slice(bytes.position(), at - bytes.position());
     }
 
-    /** The offset behind the intact batches that these bytes begin with; {@code from} if there are none. */
+    /** The offset after the intact batches that these bytes begin with; {@code from} if there are none. */
     static long intactEnd(ByteBuffer bytes, long from) {
         long end = from;
         for (int at = bytes.position();

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * What the surviving files tell of the markers in one hole (safety rule R11). An entry of a transaction index proves an abort. A commit
- * is proven only by indexes that have their noted checksums and lack the transaction, together with a sign that it has ended.
+ * Derives from the surviving files which transaction markers were in one hole (safety rule R11). An entry in a transaction index proves an
+ * abort. A commit needs two proofs: the indexes have their noted checksums and lack the transaction, and a snapshot or a later entry shows
+ * that the transaction has ended.
  */
 final class HoleEvidence {
     private final Disk disk;
@@ -37,7 +38,7 @@ final class HoleEvidence {
     private long confirmedTo;
 
     /**
-     * How a transaction has fared in the hole.
+     * The outcome of one transaction in the hole.
      *
      * @param lastOffset the highest offset that its marker may have had
      */
@@ -51,7 +52,7 @@ final class HoleEvidence {
         this.confirmedTo = hole.from();
     }
 
-    /** Reads the indexes of the hole's offsets, the batches behind it in its segment, and the next snapshot. */
+    /** Reads the indexes of the hole's offsets, the batches after it in its segment, and the next snapshot. */
     HoleEvidence read(List<Covered> noted, SegmentInventory files) throws IOException {
         for (Covered range : noted) {
             if (range.baseOffset() <= confirmedTo && confirmedTo < Math.min(range.nextOffset(), part.endOffset())) {
@@ -85,7 +86,7 @@ final class HoleEvidence {
         }
     }
 
-    /** A snapshot behind the next segment's start may come from a recovery that did not know the hole's markers. */
+    /** Ignores snapshots past the next segment's base offset: a recovery may have written them without the hole's markers. */
     private void readSnapshot(SortedSet<Long> behind) throws IOException {
         for (long offset : behind) {
             Optional<ProducerStates> state =
@@ -98,7 +99,7 @@ final class HoleEvidence {
         }
     }
 
-    /** Empty if it is missing or damaged. */
+    /** The producer snapshot at this offset; empty if it is missing or damaged. */
     static Optional<ProducerStates> snapshot(Disk disk, Path directory, long offset) throws IOException {
         ProducerStates state = new ProducerStates(LogDirectoryOptions.DEFAULT.maxProducersPerLog());
         return state.restore(content(disk, SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT)))
@@ -114,12 +115,12 @@ final class HoleEvidence {
         }
     }
 
-    /** For a transaction that is open where the hole begins. */
+    /** Decides the outcome of a transaction that is open where the hole begins. */
     Verdict judge(long producerId, long firstOffset) {
         Optional<AbortedTransaction> nextAbort = confirmed.stream()
                 .filter(entry -> entry.producerId() == producerId && entry.lastOffset() >= hole.from())
                 .min(Comparator.comparingLong(AbortedTransaction::lastOffset));
-        // Damage does not make an entry name both a producer and the start of its transaction.
+        // An unconfirmed entry counts if its producer id and first offset both match: damage would not cause that.
         Optional<AbortedTransaction> own = nextAbort
                 .filter(entry -> entry.firstOffset() <= firstOffset)
                 .or(() -> unconfirmed.stream()
@@ -142,7 +143,10 @@ final class HoleEvidence {
                 : new Verdict(Outcome.UNKNOWN, hole.to() - 1);
     }
 
-    /** If the producer has another batch below that offset, a later marker commits all of them. */
+    /**
+     * The transaction committed below this offset. It stays open if its producer has a batch between the hole and the offset, because a later
+     * marker then commits both parts.
+     */
     private Verdict committedBelow(long producerId, long offset) {
         boolean goesOn = nextBatchByProducer.getOrDefault(producerId, offset) < offset;
         return new Verdict(goesOn ? Outcome.OPEN : Outcome.COMMIT, offset - 1);

@@ -21,8 +21,8 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * The batches that take the place of a hole which is given up: its markers, and an empty batch if no marker has the last offset.
- * Readers and followers need a batch there to pass the hole. Pure.
+ * The batches that replace a hole in a salvage: the lost transaction markers, and an empty batch if no marker has the hole's last offset.
+ * Readers and followers need a batch at that offset to pass the hole. Pure.
  */
 final class HoleFilling {
     private final Hole hole;
@@ -33,7 +33,7 @@ final class HoleFilling {
 
     private record Open(ProducerStateSummary producer, Verdict verdict, boolean stated) {}
 
-    /** {@code epochs} tells the leader epoch of an offset. */
+    /** {@code epochs} maps an offset to its leader epoch. */
     HoleFilling(Hole hole, long timestampMs, LongToIntFunction epochs) {
         this.hole = hole;
         this.timestampMs = timestampMs;
@@ -43,7 +43,7 @@ final class HoleFilling {
     /**
      * Decides the transactions that are open before the hole, and ends them in {@code producers}.
      *
-     * @param stated the operator's outcomes, by first offset; they count only where the evidence tells nothing
+     * @param stated the operator's outcomes, by first offset; used only where the evidence is inconclusive
      * @param nextHole where the segment's next hole begins
      */
     void decide(ProducerStates producers, HoleEvidence evidence, Map<Long, Outcome> stated, long nextHole) {
@@ -56,7 +56,7 @@ final class HoleFilling {
                 open.add(new Open(producer, word == null ? found : new Verdict(word, hole.to() - 1), word != null));
             }
         }
-        // An abort that an index tells of keeps its offset.
+        // Aborts from a transaction index are placed first, so that their markers keep their original offsets.
         open.sort(
                 Comparator.comparing((Open one) -> one.stated() || one.verdict().outcome() != Outcome.ABORT)
                         .thenComparingLong(one -> one.verdict().lastOffset()));
@@ -99,7 +99,6 @@ final class HoleFilling {
         return transactions;
     }
 
-    /** The batches, in order. */
     List<ByteBuffer> batches() {
         List<ByteBuffer> batches = new ArrayList<>();
         markers.values().forEach(marker -> batches.add(batch(marker)));

@@ -1,8 +1,8 @@
 package io.ottla.storage;
 
 /**
- * The entries of a {@link SparseIndex} at one moment: the first ones in its file, the newest in arrays to which only slots beyond {@code pending} are
- * added. Immutable as far as its readers can see.
+ * A snapshot of a {@link SparseIndex}. The older entries are in the file, and the newest {@code pending} ones in the arrays. The writer fills
+ * only later slots of the arrays, so readers see no change.
  */
 final class IndexEntries {
     private static final long[] NO_KEYS = {};

@@ -1,4 +1,3 @@
 package io.ottla.storage;
 
-/** One entry of a {@link SparseIndex}. */
 record IndexEntry(long key, int value) {}

@@ -55,17 +55,17 @@ final class IndexRepair implements SegmentSurvey.Visitor {
                 || view.epochOf(batch.baseOffset()).orElse(-1) == epoch;
     }
 
-    /** After the last batch: seals an active segment whose indexes are wrong. Returns whether it must be checked again for that. */
+    /** Call after the last batch. Rolls an active segment with wrong indexes. Returns true if so; the segment then needs a new check. */
     boolean seal() throws IOException {
         return isActive() && !wrongFiles().isEmpty() && applyRepair(writer -> writer.seal(segment.segment()));
     }
 
-    /** After the last batch: rebuilds what is wrong, and returns that. */
+    /** Call after the last batch. Rebuilds the wrong indexes and leader epochs, and returns the faults found. */
     List<IndexFault> rebuild() throws IOException {
         List<IndexFault> faults = new ArrayList<>();
         if (otherEpochAt >= 0) {
             IndexFault fault = rebuildEpochs();
-            // A crash can bring back records that were deleted, without their epochs.
+            // A crash can bring back deleted records without their epochs. Restoring those epochs is no fault.
             if (!fault.rebuilt() || view.epochOf(otherEpochAt).isPresent()) {
                 faults.add(fault);
             }
@@ -75,7 +75,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
         List<String> wrong = wrongFiles();
         if (!wrong.isEmpty()) {
             boolean rebuilt = !isActive() && !aborts.isInconclusive() && rebuildIndexes();
-            // A cut or a deletion during the check looks like damage.
+            // A truncation or a deletion during the check looks like damage.
             if (rebuilt || !segment.segment().log().isGone()) {
                 wrong.forEach(name -> faults.add(fault(name, rebuilt)));
             }
@@ -159,7 +159,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
         return fault(LeaderEpochFile.NAME, whole && applyRepair(writer -> writer.correctEpochs(runs)));
     }
 
-    /** Returns whether the segment is intact. */
+    /** Visits the batches of the segment with this index, and returns whether they are intact. */
     private boolean read(int which, SegmentSurvey.Visitor visitor) throws IOException {
         return SegmentSurvey.visitAll(view, which, pace, visitor);
     }

@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records that leave a log although they may have been acknowledged. They become a stray log (safety rule R12). */
+/** Moves records that leave a log into a stray log, because they may have been acknowledged (safety rule R12). */
 final class KeptRecords {
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
 
@@ -33,7 +33,7 @@ final class KeptRecords {
         this(context, directory, why, PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
     }
 
-    /** As the constructor, for committed records that no other replica may have. The node warns while their folder exists. */
+    /** Creates the folder for committed records that no other replica may have. The node warns as long as the folder exists. */
     static KeptRecords ofCutTail(LogContext context, TopicPartition partition, Path directory, String why, long nowMs)
             throws IOException {
         String name = PartitionFolder.cutTailName(partition, Instant.ofEpochMilli(nowMs));
@@ -51,12 +51,12 @@ final class KeptRecords {
         disk.syncDirectory(context.root());
     }
 
-    /** Copies the end of a segment that stays in the log. Comes first, because a failure removes the folder. */
+    /** Copies the tail of a segment that stays in the log. Call before any move, because a failure deletes the stray folder. */
     void copy(SegmentView segment, int position, long firstOffset) throws IOException {
         copy(segment, position, SegmentFiles.path(folder, firstOffset, SegmentFiles.LOG));
     }
 
-    /** Warns, and moves a segment's file here, because its end cannot be read or trusted. A copy of the view's bytes takes its place. */
+    /** Moves a segment file with an unreadable or untrusted tail here, and warns. A copy of the readable bytes replaces the file. */
     void exchange(SegmentView readable) throws IOException {
         Path file = readable.segment().log().path();
         Path start = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY);
@@ -77,7 +77,7 @@ final class KeptRecords {
         }
     }
 
-    /** Writes the segment's bytes from this position on into a new file, and forces it. A failure removes the file. */
+    /** Writes the segment's bytes from this position on into a new file, and fsyncs it. A failure removes the file. */
     static void copy(Disk disk, SegmentView segment, int position, Path copy) throws IOException {
         OpenFile source = segment.acquire();
         try (FileChannel target = disk.open(copy, Disk.Mode.CREATE)) {
@@ -96,7 +96,7 @@ final class KeptRecords {
         }
     }
 
-    /** Warns, and moves the record files of these segments here, the newest first. */
+    /** Logs a warning, and moves the log files of these segments into the stray log, the newest first. */
     void move(List<Segment> segments) throws IOException {
         LOG.warn(
                 "{}: {}. They are kept in {} until ottla.unclaimed.logs.retention.ms has passed. {}",
@@ -110,7 +110,7 @@ final class KeptRecords {
         disk.syncDirectory(folder);
     }
 
-    /** Moves one of the segments durably before the others. */
+    /** Moves one segment and fsyncs both folders, so that this move is durable before any other. */
     void moveAhead(Segment segment) throws IOException {
         moveFile(segment);
         disk.syncDirectory(folder);

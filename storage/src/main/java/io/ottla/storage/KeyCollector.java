@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Fills the key map of a compaction from the records that were not compacted yet. Records of aborted transactions do not count. One thread. */
+/** Fills the key map of a compaction from the dirty records. Records of aborted transactions are ignored. One thread. */
 final class KeyCollector {
     private final SegmentScan scan;
     private final OffsetMap map;
@@ -21,7 +21,7 @@ final class KeyCollector {
         this.records = records;
     }
 
-    /** Notes every key of the records from an offset on. Returns where it came to: the end, or as far as the map has room. */
+    /** Adds the keys from this offset on to the map. Returns {@code end}, or the offset at which the map became full. */
     long collectDirty(List<SegmentView> segments, long from, long end, List<AbortedTransaction> aborted)
             throws IOException {
         TransactionTracker transactions = new TransactionTracker(aborted);
@@ -42,8 +42,8 @@ final class KeyCollector {
     }
 
     /**
-     * Looks through what was compacted before for more records of the keys in the map: needed where more than one version is kept, because the older
-     * ones of them are there.
+     * Adds the already compacted records whose keys are in the map. This is needed when compaction keeps several versions of a key, because
+     * the older versions lie in the clean part.
      */
     void collectClean(List<SegmentView> segments, long to, List<AbortedTransaction> aborted) throws IOException {
         TransactionTracker transactions = new TransactionTracker(aborted);

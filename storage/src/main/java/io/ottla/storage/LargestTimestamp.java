@@ -63,7 +63,7 @@ final class LargestTimestamp {
             intact &= all.crcMatches();
         }
         if (!intact || !all.isIntact()) {
-            // The entry's batch may be among the damaged ones.
+            // The batch that the index entry names may be damaged, so the entry still counts.
             return found.max(withTail.timestampMs(), withTail.offset());
         }
         LOG.warn(

@@ -27,7 +27,7 @@ final class LeaderEpochFile {
         return file;
     }
 
-    /** With {@code forced} a power failure leaves these epochs or the earlier ones. */
+    /** Replaces the file. With {@code forced} a power failure leaves the new or the old epochs, never an empty file. */
     void write(LeaderEpochs epochs, boolean forced) throws IOException {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < epochs.size(); i++) {
@@ -36,7 +36,7 @@ final class LeaderEpochFile {
         AtomicFile.replace(disk, file, StandardCharsets.UTF_8.encode(CheckpointText.format(lines)), forced);
     }
 
-    /** Without the file, the epochs are read from the batches. */
+    /** Deletes the file, so that a recovery reads the epochs from the batches. */
     void delete() throws IOException {
         disk.delete(file);
     }

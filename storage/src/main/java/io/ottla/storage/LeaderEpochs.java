@@ -48,14 +48,14 @@ final class LeaderEpochs {
         return epochs.length == 0 ? OptionalInt.empty() : OptionalInt.of(epochs[epochs.length - 1]);
     }
 
-    /** As {@link #assign}, unless this epoch or a later one is known. */
+    /** Adds the epoch only if it is newer than all known epochs. */
     LeaderEpochs assignIfNewer(int epoch, long start) {
         return epoch > latest().orElse(-1) ? assign(epoch, start) : this;
     }
 
     /**
-     * With records of an epoch from this offset on. What contradicts that goes: higher epochs, and those that start there or later, as of a
-     * leader that was superseded before it wrote anything. An epoch known already keeps its start.
+     * Returns the epochs with this one starting at {@code start}. Drops higher epochs, and epochs that start at or after that offset, such as
+     * that of a leader that wrote nothing. An epoch that is already known keeps its earlier start.
      */
     LeaderEpochs assign(int epoch, long start) {
         if (epoch < 0) {
@@ -80,7 +80,7 @@ final class LeaderEpochs {
         return changed.equals(this) ? this : changed;
     }
 
-    /** Without the epochs that start at or after the log's end. */
+    /** Drops the epochs that start at or after the log end offset. */
     LeaderEpochs truncateFromEnd(long endOffset) {
         int kept = epochs.length;
         while (kept > 0 && starts[kept - 1] >= endOffset) {
@@ -91,7 +91,7 @@ final class LeaderEpochs {
                 : new LeaderEpochs(Arrays.copyOf(epochs, kept), Arrays.copyOf(starts, kept));
     }
 
-    /** Without the epochs that end at or before the log's start; the first one left starts no earlier than the log. */
+    /** Drops the epochs that end at or before the log start offset, and moves the first remaining epoch's start up to that offset. */
     LeaderEpochs truncateFromStart(long startOffset) {
         if (epochs.length == 0 || starts[0] >= startOffset) {
             return this;

@@ -3,17 +3,11 @@ package io.ottla.storage;
 import io.ottla.storage.producer.ProducerStates;
 
 /**
- * A log read from its folder.
+ * A log as {@link LogLoader} has read it from its folder.
  *
- * @param segments its segments
- * @param notes its notes
  * @param sealed its holes and gaps
- * @param epochs its leader epochs
- * @param areEpochsStored whether the checkpoint has those
- * @param producers its producers
- * @param startOffset its first offset
- * @param endOffset the offset behind its last record
- * @param forcedTo what was made anew begins here, so that only what lies below can have been forced; the largest long where that was nothing
+ * @param areEpochsStored whether the leader epoch checkpoint matches {@code epochs}
+ * @param forcedTo recovery rebuilt files from this offset on, so they no longer count as flushed; {@code Long.MAX_VALUE} if none
  */
 record LoadedLog(
         SegmentList segments,

@@ -3,11 +3,11 @@ package io.ottla.storage;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 
-/** Has the disk know all that a log knows, so that the next opening can believe it. Used by the log's single writer. */
+/** Writes a log's state from memory to disk, so that the next opening can trust the files. Used by the log's single writer. */
 final class LogClosing {
     private LogClosing() {}
 
-    /** Writes and forces everything. Throws {@link StorageException}, too, where forcing that was under way fails. */
+    /** Writes and fsyncs everything. Also throws {@link StorageException} if a flush that was under way fails. */
     static void run(LogState log) throws IOException {
         log.flush.awaitHandedOut();
         log.writeEpochs(log.epochs());
@@ -20,7 +20,7 @@ final class LogClosing {
 
     private static void force(LogState log) throws IOException {
         log.segments.active().flushIndexes();
-        // A repair believes the snapshot behind a hole, and the producers may have been rebuilt without its batches.
+        // No snapshot at the end of a hole: a repair would trust it, but it may lack the hole's batches.
         if (log.view().holes().stream()
                 .noneMatch(hole -> hole instanceof Hole.MissingRange && hole.to() == log.endOffset)) {
             log.replay.writeSnapshot(log.producers, log.endOffset);
@@ -31,12 +31,12 @@ final class LogClosing {
         log.flush.flushed(ticket);
     }
 
-    /** Has a copy know the producers of its original, which has no batches of some any more, so that none were copied. */
+    /** Gives a copy its original's producer state. The copied batches lack the producers whose batches were already deleted. */
     static void takeOverProducers(LogState original, LogState copy, LogWriter writer, long nowMs) throws IOException {
         copy.producers = original.producers;
         copy.producersChanged(nowMs);
         if (!copy.producers.isEmpty() && copy.segments.active().size() > 0) {
-            // A recovery believes what is known of producers only where a segment starts.
+            // Recovery trusts a producer snapshot only at the base offset of a segment.
             writer.roll(nowMs);
         }
         copy.flush.namesChanged();

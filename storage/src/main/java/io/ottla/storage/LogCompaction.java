@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One compaction of a log, from {@link PartitionLog#startCompaction} on. Runs on a cleaner's thread while the owner goes on appending; the owner alone
- * puts the results into the log.
+ * One compaction of a log, created by {@link PartitionLog#startCompaction}. It runs on a cleaner thread while the log's owner keeps
+ * appending. Only the owner swaps the new segments in.
  *
  * <pre>
  *  1. keys of the dirty records -> map            [ clean | dirty | active ]
@@ -51,10 +51,7 @@ public final class LogCompaction {
     private final long nowMs;
     private final long flushedOffset;
 
-    /**
-     * What the names of its files end in. No other compaction has the same: the log may be deleted while this one runs, and another log, that is compacted,
-     * too, may get the folder's name.
-     */
+    /** The unique suffix of this compaction's files. The log may be deleted meanwhile, and a new compacted log may reuse its folder. */
     private final String suffix = "." + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
 
     private volatile boolean foundDiskFull;
@@ -73,22 +70,22 @@ public final class LogCompaction {
         this.flushedOffset = log.flush.recoveryPoint();
     }
 
-    /** What it is going to look at. */
+    /** The part of the log that this compaction covers. */
     public Cleanable cleanable() {
         return cleanable;
     }
 
-    /** Has {@link #run} keep all tombstones, transaction markers and starts of leader epochs, because another replica may lack them. */
+    /** Makes {@link #run} keep all tombstones, transaction markers and starts of leader epochs, because another replica may lack them. */
     public void keepDeletions() {
         keepsDeletions = true;
     }
 
-    /** Has {@link #run} count new horizons from this time. Under a clock that is behind they would pass as soon as it is set. */
+    /** Makes {@link #run} count new delete horizons from this time. Horizons from a slow clock would expire once it is corrected. */
     public void stampFrom(long timeMs) {
         stampMs = timeMs;
     }
 
-    /** Whether {@link #run} was void because the disk had no room. */
+    /** Whether {@link #run} ended early because the disk was full. */
     public boolean foundDiskFull() {
         return foundDiskFull;
     }
@@ -105,14 +102,14 @@ public final class LogCompaction {
         return view.truncations();
     }
 
-    /** Where the log's first segment started. */
+    /** The base offset of the log's first segment when the compaction began. */
     long firstOffset() {
         return view.segment(0).baseOffset();
     }
 
     /**
-     * Does the work; to be called once. When it throws, the log is as it was, or partly compacted; files that are left over are deleted by the
-     * next attempt or the next opening. Throws {@link StorageException} at a damaged batch or when the disk fails.
+     * Runs the compaction. Call once. If it throws, the log is unchanged or partly compacted, and the next attempt or opening deletes
+     * leftover files. Throws {@link StorageException} at a damaged batch or when the disk fails.
      */
     public CompactionResult run(CompactionOptions options, IoThrottle pace, CompactionOwner owner) {
         if (cleanable.dirtyBytes() == 0) {
@@ -126,7 +123,7 @@ public final class LogCompaction {
             if (!isDeleted() || failure instanceof ForceFailedException) {
                 throw failure;
             }
-            // Its folder has been renamed, and its files with it.
+            // The log was deleted: its folder was renamed, so its files cannot be found.
             return nothingDone();
         } catch (IOException failure) {
             if (isDeleted()) {
@@ -165,7 +162,7 @@ public final class LogCompaction {
         SegmentScan scan = new SegmentScan(view, pace);
         KeyCollector keys = new KeyCollector(scan, map, records);
         List<SegmentView> segments = segmentsBelow(cleanable.endOffset());
-        // The marker of an earlier abort is not read, so all that its producer wrote later would count as aborted.
+        // An abort marker below the dirty part is not read, so its producer's later records would count as aborted.
         List<AbortedTransaction> abortedInDirty = aborted.stream()
                 .filter(transaction -> transaction.lastOffset() >= from)
                 .toList();
@@ -186,7 +183,7 @@ public final class LogCompaction {
         return replaceAll(rewrite, filter, map, end, owner);
     }
 
-    /** A wrong index would let aborted records replace committed ones, or remove committed ones (safety rule R11). */
+    /** A wrong transaction index would let aborted records supersede committed ones, or hide committed ones (safety rule R11). */
     private void checkTransactionIndexes(long from, long end, IoThrottle pace) throws IOException {
         ProducerReplay replay = new ProducerReplay(context, directory);
         boolean awaitsMarker = false;
@@ -208,7 +205,7 @@ public final class LogCompaction {
         }
     }
 
-    /** What supersedes a record, or aborts it, must be on the disk before the record goes: a power failure would take both. */
+    /** Fsyncs the records and markers that make older records obsolete. Otherwise a power failure could lose both old and new. */
     private void forceWhatWasRead() throws IOException {
         for (int index = view.floorIndex(flushedOffset); index < view.segmentCount(); index++) {
             SegmentView segment = view.segment(index);
@@ -239,7 +236,7 @@ public final class LogCompaction {
                 compacted.discard(context.disk(), directory);
                 break;
             }
-            // A tombstone in a later segment may go only after the records it deletes are gone for good.
+            // A later segment may drop a tombstone only once the removal of the records that it deletes is durable.
             context.disk().syncDirectory(directory);
             before += group.stream().mapToLong(SegmentView::size).sum();
             after += compacted.bytes();

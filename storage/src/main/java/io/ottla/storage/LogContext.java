@@ -16,15 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
  * The resources shared by all logs of a directory.
  *
  * @param disk the disk
- * @param names whether the logs' own files get lasting names
+ * @param names whether new stamps and notes get names without {@code .tmp}
  * @param root the log directory
  * @param handles the open files
  * @param options the directory's settings
- * @param reserve the room that appends leave, if the options say so
+ * @param reserve the disk space that appends must leave free, if the options enable it
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
  * @param writeAhead makes small appends of many logs durable together
- * @param cutTails the stray logs with committed records that a replica has cut
+ * @param cutTails the stray logs that hold committed records from a truncation
  */
 public record LogContext(
         Disk disk,
@@ -37,7 +37,7 @@ public record LogContext(
         ThreadLocal<BatchValidator> validators,
         WriteAheadLog writeAhead,
         Set<Path> cutTails) {
-    /** For a directory that the caller has locked. Its segments have all acknowledged records afterwards. */
+    /** Creates the context of a locked directory, and replays its write-ahead log, so that the segments have all acknowledged records. */
     public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
         DiskReserve reserve = new DiskReserve(disk, root);
         if (options.keepsReserve()) {

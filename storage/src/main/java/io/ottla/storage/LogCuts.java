@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The changes of a replica's log that may give up acknowledged records. What they cut of those is set aside, with a
- * warning (safety rule R12). Used by the log's single writer.
+ * The truncations of a replica's log that may remove acknowledged records. Such records are set aside in a stray log, with a warning (safety
+ * rule R12). Used by the log's single writer.
  */
 public final class LogCuts {
     private static final Logger LOG = LoggerFactory.getLogger(LogCuts.class);
@@ -20,7 +20,7 @@ public final class LogCuts {
         this.log = log;
     }
 
-    /** As {@link PartitionLog#truncateTo}, of a log whose records may be committed up to {@code committedTo}. */
+    /** Truncates the log to this offset. The removed records are set aside if any of them lies below {@code committedTo}. */
     public void truncateTo(long offset, long committedTo, long nowMs) {
         try {
             new LogTruncation(log, keepCommitted(offset, Math.max(offset, log.startOffset), committedTo, nowMs))
@@ -30,7 +30,10 @@ public final class LogCuts {
         }
     }
 
-    /** As {@link PartitionLog#truncateFullyAndStartAt}. A log that goes on at or above {@code committedTo} has been overtaken by retention. */
+    /**
+     * Empties the log and restarts it at this offset. The records are set aside if the offset is below {@code committedTo}. Otherwise the
+     * source's retention has only overtaken this log, and they are deleted.
+     */
     public void restartAt(long offset, long committedTo, long nowMs) {
         try {
             new LogTruncation(log, keepCommitted(offset, log.startOffset, committedTo, nowMs)).restartAt(offset);
@@ -53,8 +56,8 @@ public final class LogCuts {
     }
 
     /**
-     * Cuts a damaged log before its first hole, so that it can be copied again (safety rule R11). A compacted log is emptied: the
-     * leader may have removed a tombstone whose key is still here. Does nothing to a whole log.
+     * Truncates a damaged log before its first hole, so that it can fetch the rest again (safety rule R11). A compacted log is emptied,
+     * because the leader may have removed a tombstone whose key is still here. Does nothing to a log without holes.
      */
     public void cutDamage(long nowMs) {
         copiedFrom(log.view(), log.config).ifPresent(offset -> {
@@ -76,7 +79,7 @@ public final class LogCuts {
         });
     }
 
-    /** Comes before a follower appends batches with these gaps. It waits for the disk if they reach further than the earlier ones. */
+    /** Call before a follower appends batches with these gaps. Waits for an fsync if they raise {@link CopiedGaps#replacedBelow}. */
     public void noteGaps(CopiedGaps gaps) {
         if (gaps.replacedBelow() > Math.max(log.endOffset, log.notes.gaps().replacedBelow())) {
             log.setGaps(log.view().openGaps().map(open -> open.and(gaps)).orElse(gaps));
@@ -84,7 +87,7 @@ public final class LogCuts {
         }
     }
 
-    /** The log counts as whole from now on, because it leads. */
+    /** Stops waiting for the records that superseded the copied gaps. Called when this replica becomes the leader. */
     public void closeGaps() {
         log.view().openGaps().ifPresent(open -> {
             log.setGaps(new CopiedGaps(open.firstOffset(), log.endOffset, open.uncleanEpoch()));
@@ -92,9 +95,9 @@ public final class LogCuts {
         });
     }
 
-    /** Whether a compaction, here or at a leader, may have removed records below this offset because of records from there on. */
+    /** Whether a truncation to this offset may lose keys, because a compaction here or at a leader has kept only their later records. */
     public boolean mayLoseKeys(long offset) {
-        // The checkpoint is written only when a compaction ends.
+        // The cleaner's checkpoint alone is not enough: it is written only when a compaction ends.
         long compactedTo =
                 Math.max(log.view().replacedBelow(), log.context.checkpoints().cleanedTo(log.partition));
         return log.config.isCompacted() && offset > log.startOffset && offset < compactedTo;
@@ -103,7 +106,7 @@ public final class LogCuts {
     /**
      * Sets the whole log aside, so that it is copied again.
      *
-     * @param isLastCopy whether it may have committed records that its leader lacks. The node then warns
+     * @param isLastCopy whether the log may have committed records that its leader lacks; the node then warns
      */
     public void setAside(String why, boolean isLastCopy, long nowMs) {
         try {
@@ -117,8 +120,8 @@ public final class LogCuts {
     }
 
     /**
-     * The time of the log's last write, or of its newest records if that is earlier. A file's time says nothing after a restore that
-     * did not keep it, or in a copy that has not caught up.
+     * The time of the log's last write, or the timestamp of its newest record if that is earlier. A file's modification time is too recent
+     * after a restore that did not preserve it, and in a replica that has not caught up.
      */
     public long newestMs() {
         int last = log.segments.size() - 1;
@@ -130,9 +133,9 @@ public final class LogCuts {
         }
     }
 
-    /** Where {@link #cutDamage} cuts; empty for a whole log. */
+    /** The offset at which {@link #cutDamage} truncates; empty for a log without holes. */
     static Optional<Long> copiedFrom(LogView view, LogConfig config) {
-        // A damaged file is set aside as a whole, which reads nothing of it.
+        // A damaged file is moved aside as a whole, so that none of it has to be read.
         return view.holes().stream()
                 .findFirst()
                 .map(hole -> hole instanceof Hole.DamagedBytes bytes ? bytes.segment() : hole.from())
@@ -140,7 +143,7 @@ public final class LogCuts {
                         config.isCompacted() ? view.localStartOffset() : Math.max(first, view.localStartOffset()));
     }
 
-    /** Lets a log whose oldest segments are gone start at the next one. For a log without another copy. */
+    /** Moves the log start offset up to the first segment if the older segments are lost. For a log without another replica. */
     public void giveUpLostStart() {
         long first = log.segments.firstOffset();
         if (log.startOffset < first) {

@@ -21,7 +21,7 @@ final class LogFlush {
     private final LogWriteAhead writeAhead;
     private volatile long flushedOffset;
 
-    /** Where the first segment starts of which not all files may be on the disk as they are: the one that was active when the last flush began. */
+    /** The base offset of the first segment that may have unflushed files: the one that was active when the last flush began. */
     private volatile long unforcedBase;
 
     private boolean identityUnforced;
@@ -29,7 +29,7 @@ final class LogFlush {
     private boolean epochsUnforced;
     private boolean written;
 
-    /** The start that a power failure would bring back, while a durable log has a later one; otherwise the largest long. */
+    /** A durable log's start offset on disk, while a higher one waits for a flush; otherwise {@code Long.MAX_VALUE}. */
     private long forcedStart = Long.MAX_VALUE;
 
     private long lastFlushMs;
@@ -52,18 +52,18 @@ final class LogFlush {
         this.flushedOffset = flushedOffset;
         this.unforcedBase = unforcedBase;
         this.lastFlushMs = nowMs;
-        // A log that was never flushed may be lost by name; with its first flush it must not be.
+        // A power failure may lose the folder of a log that was never flushed, so the first flush covers it too.
         this.identityUnforced = flushedOffset == 0;
     }
 
-    /** All records below are on the disk, in their segments or in the write-ahead log. */
+    /** All records below this offset are on disk, in their segments or in the write-ahead log. */
     long flushedOffset() {
         return flushedOffset;
     }
 
     /**
-     * Where recovery has to begin: in a segment whose indexes are not on the disk, also when all its records are. It makes those anew from the segment of
-     * this offset on, and believes those before.
+     * The offset at which recovery must begin. It lies in the first segment whose indexes are not fsynced, even if all its records are.
+     * Recovery rebuilds the indexes from that segment on, and trusts the earlier ones.
      */
     long recoveryPoint() {
         long flushed = flushedOffset;
@@ -80,18 +80,18 @@ final class LogFlush {
         written = true;
     }
 
-    /** Files were created, renamed or deleted. */
+    /** Makes the next flush fsync the folder, because files were created, renamed or deleted. */
     void namesChanged() {
         namesUnforced = true;
         written = true;
     }
 
-    /** Records of a durable log have been deleted from this offset on, without their files. */
+    /** Records that a durable log's start offset has moved up from this offset in memory only. The next flush checkpoints it. */
     void startMovesFrom(long offset) {
         forcedStart = Math.min(forcedStart, offset);
     }
 
-    /** No power failure brings back records below the lower of this and the log's start. */
+    /** The log start offset that a power failure would restore; {@code Long.MAX_VALUE} if no newer one waits for a flush. */
     long forcedStart() {
         return forcedStart;
     }
@@ -105,10 +105,10 @@ final class LogFlush {
     }
 
     /**
-     * The log ends here now.
+     * Lowers the flushed offset after a truncation.
      *
-     * @param cutSegment where the segment starts that was cut. Until that is forced its old tail may come back, also when another segment starts right
-     *     behind it
+     * @param cutSegment the base offset of the truncated segment. Until that segment is fsynced, a power failure may restore its old tail,
+     *     even if another segment follows it
      */
     void truncated(long endOffset, long cutSegment) {
         flushedOffset = Math.min(flushedOffset, endOffset);
@@ -124,7 +124,7 @@ final class LogFlush {
         return writeAhead;
     }
 
-    /** Forces a cut on this thread, unless a flush has done so. */
+    /** Fsyncs a pending truncation on this thread, unless a flush has done so. */
     void forceCut(SegmentList segments) throws IOException {
         if (!cut.isPending()) {
             return;
@@ -152,7 +152,7 @@ final class LogFlush {
     }
 
     boolean isDue(SegmentList segments, long endOffset, LogConfig config, long nowMs) {
-        // A clock that was set back must not hold flushes up until it has caught up.
+        // If the clock was set back, flushes must not wait until it has caught up.
         lastFlushMs = Math.min(lastFlushMs, nowMs);
         return isFullFlushDue(endOffset, config, nowMs)
                 || segments.active().baseOffset() > Math.min(flushedOffset, unforcedBase);
@@ -168,7 +168,7 @@ final class LogFlush {
                                 || writeBehind.isDue(nowMs)));
     }
 
-    /** Leaves the active segment out, because the file system can block appends to a file while it writes that file back. */
+    /** Prepares a flush of the sealed segments only, because the file system can block appends to a file during its write-back. */
     FlushTicket prepareSealed(SegmentList segments, long truncations, long nowMs) {
         writeBehind.flushStarted(segments.active().size(), nowMs);
         int sealed = segments.size() - 1;
@@ -179,7 +179,7 @@ final class LogFlush {
         return prepareAll(segments, endOffset, truncations, nowMs, null);
     }
 
-    /** As {@link #prepare}, through the write-ahead log if a few records are all that needs a flush. */
+    /** Prepares a flush of all records. It uses the write-ahead log if only a small tail of the active segment is unflushed. */
     FlushTicket prepareAwaited(SegmentList segments, long endOffset, long truncations, long nowMs) throws IOException {
         namesUnforced |= writeAhead.stamp(segments.active());
         boolean onlyRecords =
@@ -198,12 +198,12 @@ final class LogFlush {
         return namesUnforced || epochsUnforced || identityUnforced || cut.isPending();
     }
 
-    /** As {@link #prepare}, with the indexes of the active segment: after a clean shutdown they are believed. */
+    /** Prepares a flush that includes the active segment's indexes, because a start after a clean shutdown trusts them. */
     FlushTicket prepareClosing(SegmentList segments, long endOffset, long truncations) {
         return prepare(segments, endOffset, truncations, segments.size(), segments.size(), null);
     }
 
-    /** The log is being closed: waits for forcing that is under way, and notes what nobody will force any more. Throws what that threw. */
+    /** Call on close. Waits for running flushes and throws if one failed. Cancels the others, and marks their files as unflushed. */
     void awaitHandedOut() {
         for (FlushTicket ticket : handedOut) {
             if (!ticket.awaitOrVoid()) {
@@ -214,7 +214,7 @@ final class LogFlush {
         handedOut.clear();
     }
 
-    /** Notes that everything in the ticket has been forced. It was prepared after the last cut. */
+    /** Records a completed flush. The ticket must have been prepared after the last truncation. */
     void flushed(FlushTicket ticket) throws IOException {
         flushedOffset = Math.max(flushedOffset, ticket.endOffset());
         unforcedBase = Math.max(unforcedBase, ticket.indexedTo());
@@ -245,7 +245,7 @@ final class LogFlush {
                 smallFiles.add(segment.aborted().path());
             }
             if (namesUnforced) {
-                // What it tells of producers may be told nowhere else: their batches may be deleted already.
+                // The snapshot may be the only record of producers whose batches are already deleted.
                 smallFiles.add(SegmentFiles.path(directory, segment.baseOffset(), SegmentFiles.SNAPSHOT));
             }
         }
@@ -276,7 +276,7 @@ final class LogFlush {
         return ticket;
     }
 
-    /** Takes the files of all segments in the range, or none. */
+    /** Acquires the log files of all segments in the range, or none of them if one fails. */
     private static void acquire(SegmentList segments, int first, int end, List<OpenFile> logs) {
         boolean all = false;
         try {

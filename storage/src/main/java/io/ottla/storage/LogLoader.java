@@ -51,7 +51,7 @@ final class LogLoader {
     private final Trust trust;
     private final Optional<LeaderEpochs> storedEpochs;
 
-    /** The base offset of the first segment that is read whole; the largest long if none is. */
+    /** The base offset of the first segment that is read whole; {@code Long.MAX_VALUE} if none is. */
     private long readFrom = Long.MAX_VALUE;
 
     LogLoader(LogContext context, LogOpening opening, LogConfig config, long nowMs) throws IOException {
@@ -153,20 +153,20 @@ final class LogLoader {
         for (RecoveryPlan.Step step : plan.steps()) {
             Optional<IOException> failure = survey.readFailure(step.range().segment());
             if (failure.isPresent() && !opening.salvages() && step.of().result() != Result.DROPPED) {
-                // The error may pass, and this may be the only copy.
+                // The read error may be temporary, and this may be the only copy of the records.
                 throw failure.get();
             }
         }
         return plan;
     }
 
-    /** Whether the last flush has ended here. It leaves a recovery point of one less while the indexes are not forced. */
+    /** Whether this end offset matches the recovery point, which is one less while the indexes are not fsynced. */
     private boolean isFlushedEnd(long endOffset) {
         long point = opening.recoveryPoint();
         return (point == 0 || point == endOffset || point == endOffset - 1) && trust.lastHoleEnd() <= endOffset;
     }
 
-    /** A log whose records were all deleted may have stored no epoch, and a crash may bring them back. */
+    /** The newest checkpointed epoch. An empty checkpoint proves nothing: a crash may restore records that were all deleted. */
     private Optional<Integer> knownEpoch() {
         return storedEpochs.filter(epochs -> epochs.size() > 0).map(epochs -> epochs.epoch(epochs.size() - 1));
     }
@@ -185,7 +185,7 @@ final class LogLoader {
         return wrong;
     }
 
-    /** Stores the holes and gaps among the segments that were read. The recovery point may fall below them, and a crash must not end the log there. */
+    /** Stores the planned holes and gaps. The recovery point may drop below them, and the next recovery must not truncate there. */
     private SegmentNotes note(RecoveryPlan plan, SegmentList segments) throws IOException {
         SegmentNotes known = notes.segments().orElse(SegmentNotes.startingAt(segments.firstOffset()));
         List<Range> gaps = plan.ranges(Result.GAP);
@@ -214,7 +214,7 @@ final class LogLoader {
         return planned;
     }
 
-    /** Drops the snapshots that may be wrong. Lowers the recovery point, and returns true, if files below it are about to be made anew. */
+    /** Deletes the snapshots that may be wrong. If flushed files are about to be rebuilt, lowers the recovery point and returns true. */
     private boolean distrust(RecoveryPlan plan, SegmentList segments) throws IOException {
         boolean lowers = opening.clean()
                 || segments.get(segments.floorIndex(opening.recoveryPoint())).baseOffset() > readFrom
@@ -238,7 +238,7 @@ final class LogLoader {
         for (int index = first; index < segments.size(); index++) {
             Segment segment = segments.get(index);
             long base = segment.baseOffset();
-            // A snapshot knows the end of a transaction whose marker is in a hole, or was compacted away.
+            // Prefer the snapshot: it reflects markers that are in a hole or were compacted away.
             Optional<ProducerStates> stored = index > first ? replay.restore(base) : Optional.empty();
             producers = stored.orElse(producers);
             knowsProducers = stored.isPresent() || (knowsProducers && base == end);
@@ -256,12 +256,12 @@ final class LogLoader {
             segments.add(create(endOffset));
         }
         segments.refreshViews();
-        // An epoch that begins at the end has no record, and tells an election how recent the log is.
+        // An epoch that starts at the log end has no records, but shows an election how recent the log is.
         boolean keepsEpochAtEnd = endOffset > 0 && !config.tier().enabled();
         return new Indexed(indexer.epochs().truncateFromEnd(keepsEpochAtEnd ? endOffset + 1 : endOffset), producers);
     }
 
-    /** A check of a segment begins with its snapshot. So does a tiered log whose earlier segments have left the disk. */
+    /** Writes the snapshot at a base offset. A segment check starts from it, and so does a tiered log without the earlier segments. */
     private void keepProducers(ProducerStates producers, long offset) throws IOException {
         try {
             replay.writeSnapshot(producers, offset);
@@ -281,7 +281,7 @@ final class LogLoader {
         }
     }
 
-    /** Noted damage stays within its file. Every other hole lies between two segments. */
+    /** The holes after recovery. Damage that the notes already list stays within its file; any other hole lies between segments. */
     private List<Hole> holes(RecoveryPlan plan, SegmentNotes known, SegmentList segments) throws IOException {
         List<Hole> holes = new ArrayList<>();
         for (Range range : plan.ranges(Result.HOLE)) {
@@ -295,7 +295,7 @@ final class LogLoader {
         return holes;
     }
 
-    /** The epochs of the checkpoint. Without an intact one, those of the first so many segments. */
+    /** The checkpointed epochs. Without an intact checkpoint, reads them from the first {@code count} segments. */
     private LeaderEpochs epochsBefore(SegmentList segments, int count) throws IOException {
         LeaderEpochs epochs = storedEpochs.orElse(LeaderEpochs.EMPTY);
         for (int index = 0; index < count && storedEpochs.isEmpty(); index++) {
@@ -304,7 +304,7 @@ final class LogLoader {
         return epochs;
     }
 
-    /** A crash may bring deleted records back, whose epochs the checkpoint has dropped. */
+    /** Adds the epochs of deleted records that a crash has brought back. The checkpoint no longer has those epochs. */
     private LeaderEpochs withEarlierEpochs(LeaderEpochs known, SegmentList segments, long start) throws IOException {
         if (known.size() == 0 || known.start(0) <= start || config.tier().enabled()) {
             return known;
@@ -317,7 +317,7 @@ final class LogLoader {
                 Stream.concat(found.starts().stream(), known.starts().stream()).toList());
     }
 
-    /** A tiered log keeps the epochs of the records that have left its disk. */
+    /** Drops the epochs below the local start offset, except in a tiered log, which still serves those records. */
     private LeaderEpochs fromStart(LeaderEpochs epochs, long localStart) {
         return config.tier().enabled() ? epochs : epochs.truncateFromStart(localStart);
     }
@@ -335,7 +335,7 @@ final class LogLoader {
     }
 
     private LoadedLog loaded(SegmentList segments, Indexed indexed, long start, long end, long forcedTo) {
-        // No file and no epochs say the same, so a new log need not write one.
+        // A missing checkpoint means no epochs, so a new log need not write one.
         boolean areEpochsStored =
                 fromStart(storedEpochs.orElse(LeaderEpochs.EMPTY), start).equals(indexed.epochs());
         return new LoadedLog(
@@ -346,7 +346,7 @@ final class LogLoader {
         return Segment.create(context.handles(), directory, baseOffset, nowMs);
     }
 
-    /** For a file that is rebuilt from the segments when it is missing. */
+    /** Use only for a file that is rebuilt from the segments when it is missing. */
     private void deleteIfUnreadable(Path file) throws IOException {
         try {
             if (context.disk().exists(file)) {

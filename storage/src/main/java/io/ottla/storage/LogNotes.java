@@ -21,7 +21,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a log stores beside Kafka's files (safety rule P5). From level 5 it is one file, in which every part but the first and the last is optional:
+ * The state that a log stores beside Kafka's files (safety rule P5). From cluster level 5 it is one file, in which all lines but the first
+ * and the last are optional:
  *
  * <pre>
  * version 1
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * end 2771840183     the checksum of the lines before
  * </pre>
  *
- * Below level 5 each part has a file of its own, which versions that do not keep it true delete as temporary. Such a file overrules the
- * same part of the new one. The log's single writer makes all changes but {@link #migrate}.
+ * Below level 5 each part has its own {@code .tmp} file, so that versions that do not maintain it delete it. Such a file overrides the same
+ * part of the level 5 file. The log's single writer makes all changes but {@link #migrate}.
  */
 final class LogNotes {
     static final String NAME = "log-notes";
@@ -57,7 +58,7 @@ final class LogNotes {
     private record Content(@Nullable SegmentNotes segments, CopiedGaps gaps, boolean hasCut) {
         static final Content EMPTY = new Content(null, CopiedGaps.NONE, false);
 
-        /** An older or empty file does no harm unless it lacks a gap or a hole. */
+        /** Only gaps and holes need an fsync. If a power failure loses any other note, no harm is done. */
         boolean needsFsync() {
             return !gaps.equals(CopiedGaps.NONE) || (segments != null && segments.hasExceptions());
         }
@@ -77,7 +78,7 @@ final class LogNotes {
                 exists(OLD_CUT) || lasting.hasCut());
     }
 
-    /** Empty for a log from Kafka or an older version, and for one that has never had a second segment. */
+    /** The segment notes; empty for a log from Kafka or an older version, and for one that has never had a second segment. */
     Optional<SegmentNotes> segments() {
         return Optional.ofNullable(content.segments());
     }
@@ -90,7 +91,7 @@ final class LogNotes {
         return content.hasCut();
     }
 
-    /** Whether something else has deleted the notes of the segments. */
+    /** Whether the file with the segment notes was deleted from outside. */
     synchronized boolean isMissing() {
         return content.segments() != null && !exists(NAME) && !exists(OLD_SEGMENTS);
     }
@@ -101,13 +102,13 @@ final class LogNotes {
                 () -> write(OLD_SEGMENTS, segments.text(), segments.hasExceptions()));
     }
 
-    /** As {@link #setSegments}, and no power failure undoes it. */
+    /** Stores the segment notes and fsyncs the folder, so that a power failure cannot restore the old ones. */
     void setSegmentsDurably(SegmentNotes segments) throws IOException {
         setSegments(segments);
         disk.syncDirectory(directory);
     }
 
-    /** It needs no room (safety rule R13): on a full disk the other parts go too. */
+    /** Removes the segment notes. This must work on a full disk (safety rule R13), so there it deletes the whole file. */
     synchronized void forgetSegments() throws IOException {
         if (content.segments() == null && !hasOldFiles && !isMigrated) {
             return;
@@ -121,7 +122,7 @@ final class LogNotes {
         }
     }
 
-    /** No power failure undoes a new gap. */
+    /** Stores the copied gaps. New gaps are fsynced. */
     synchronized void setGaps(CopiedGaps gaps) throws IOException {
         boolean isNone = gaps.equals(CopiedGaps.NONE);
         store(new Content(content.segments(), gaps, content.hasCut()), () -> {
@@ -136,7 +137,7 @@ final class LogNotes {
         }
     }
 
-    /** On a full disk {@link #hasUnforcedCut} may stay as it is. */
+    /** Stores whether a truncation waits for an fsync. On a full disk {@link #hasUnforcedCut} may keep its old value. */
     synchronized void setUnforcedCut(boolean hasCut) throws IOException {
         DiskWatch.Change mark =
                 () -> disk.open(directory.resolve(OLD_CUT), Disk.Mode.CREATE).close();
@@ -149,7 +150,7 @@ final class LogNotes {
         }
     }
 
-    /** Replaces the old files by the one of level 5, and returns whether there were any. From any thread, once that level is in force. */
+    /** Replaces the old files by the level 5 file, and returns whether there were any. Any thread, once level 5 is in force. */
     boolean migrate() throws IOException {
         if (!hasOldFiles) {
             return false;
@@ -162,7 +163,7 @@ final class LogNotes {
         }
     }
 
-    /** Ends {@link #migrate}, because the folder may be deleted or opened again. */
+    /** Disables {@link #migrate}, because the folder may now be deleted or opened again. */
     synchronized void close() {
         closed = true;
     }
@@ -193,7 +194,7 @@ final class LogNotes {
             for (String name : OLD_NAMES) {
                 delete(name);
             }
-            // An old file that came back would overrule later changes.
+            // An old file that a power failure restored would override later changes.
             disk.syncDirectory(directory);
             hasOldFiles = false;
         }

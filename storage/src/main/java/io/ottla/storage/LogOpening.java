@@ -10,11 +10,11 @@ import org.apache.kafka.common.Uuid;
  * @param partition its name
  * @param topicId its topic
  * @param directory its folder, which exists
- * @param recoveryPoint everything below was forced to disk
+ * @param recoveryPoint everything below it was flushed
  * @param startOffset log start offset of the last checkpoint
  * @param highWatermark high watermark of the last checkpoint
- * @param clean whether everything was forced to disk and then left alone
- * @param salvages whether recovery cuts a segment at bytes that cannot be read, instead of failing
+ * @param clean whether the log was closed cleanly and not changed since
+ * @param salvages whether recovery truncates a segment at bytes that cannot be read, instead of failing
  */
 public record LogOpening(
         TopicPartition partition,

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
 
-    /** Returns the segments that are left. The indexes of those that were read must be made anew. */
+    /** Returns the remaining segments. The caller must rebuild the indexes of those that the survey has read. */
     List<Segment> apply(RecoveryPlan plan, List<Segment> found) throws IOException {
         Map<Long, List<Step>> bySegment = plan.steps().stream()
                 .collect(Collectors.groupingBy(step -> step.range().segment()));
@@ -42,7 +42,7 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
         return staying;
     }
 
-    /** Cuts a file at its first bytes that leave. Each later run of batches that stays becomes a segment of its own. */
+    /** Truncates a file at the first range that the plan removes. Each later run of intact batches becomes a new segment. */
     private List<Segment> cut(Segment segment, List<Step> steps) throws IOException {
         List<Step> rest = steps.stream()
                 .dropWhile(step -> step.of().bytes() == Bytes.STAY)
@@ -71,7 +71,7 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
             kept.move(List.of());
         }
         List<Segment> segments = new ArrayList<>();
-        // The newest run comes first, so that the next survey finds the others in the old file.
+        // The newest run is written first, so that a survey after a crash finds the others in the old file.
         for (int index = rest.size() - 1; index > 0; index--) {
             Range run = rest.get(index).range();
             if (rest.get(index).of() == RecoveryCase.INTACT && run.start() < run.end()) {
@@ -98,7 +98,7 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
         return new Segment(context.handles(), opening.directory(), run.from(), "", bytes, nowMs);
     }
 
-    /** A power failure leaves such segments, but so does a lost file above an old recovery point (safety rule R12). */
+    /** Sets these segments aside. A power failure can orphan them, but so can a lost file above an old recovery point (safety rule R12). */
     private void drop(List<Segment> segments, String why) throws IOException {
         List<Segment> written =
                 segments.stream().filter(segment -> segment.size() > 0).toList();
@@ -115,7 +115,7 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
         }
     }
 
-    /** The node warns of the folder if it may have the last copy of committed records. */
+    /** Creates a stray log. If it may hold the last copy of committed records, the node warns as long as it exists. */
     private KeptRecords keep(String why, boolean mayBeCommitted) throws IOException {
         return mayBeCommitted
                 ? KeptRecords.ofCutTail(context, opening.partition(), opening.directory(), why, nowMs)

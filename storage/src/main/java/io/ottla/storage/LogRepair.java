@@ -21,8 +21,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Checks the segments of a log, and fills its holes from other replicas (safety rule R11). It gives up no record: only damaged bytes are
- * overwritten, and missing segments are added. Runs on a thread of its own while the log's owner goes on; the owner makes the changes.
+ * Checks the segments of a log, and fills its holes from other replicas (safety rule R11). It removes no record: it only overwrites damaged
+ * bytes and adds missing segments. It runs on its own thread, and the log's owner applies each change.
  */
 public final class LogRepair {
     private static final int MAX_SEGMENT_BYTES = 1 << 30;
@@ -41,18 +41,18 @@ public final class LogRepair {
 
     /** Another replica of the partition. */
     public interface Source {
-        /** Committed batches from the one that holds this offset on; none if the replica cannot serve that now. */
+        /** Returns committed batches, starting with the one that holds this offset; none if the replica cannot serve them now. */
         ByteBuffer read(long offset);
     }
 
-    /** What has become of a hole. */
+    /** The result of an attempt to fill a hole. */
     public enum Outcome {
         FILLED,
-        /** No replica has served all of it, or the log has changed. */
+        /** The replicas have not served the whole hole, or the log has changed meanwhile. */
         NOT_YET,
         /**
-         * Only a new copy of the log helps: the other replicas hold other batches, the disk does not keep them, or the transactions behind
-         * the hole were indexed without those in it.
+         * The log must be copied again: the other replicas hold different batches, the disk does not keep the repaired bytes, or the
+         * transactions after the hole were indexed without those in it.
          */
         NEEDS_COPY
     }
@@ -63,7 +63,10 @@ public final class LogRepair {
         this.pace = pace;
     }
 
-    /** Reads the local segment that holds this offset. What it finds replaces the log's holes in that segment. Those above the log's start are returned. In a log without holes it also rebuilds wrong indexes and leader epochs, see {@link #indexFaults}. */
+    /**
+     * Checks the local segment that holds this offset, and replaces its known holes by those found. Returns those above the log start offset.
+     * In a log without holes it also rebuilds wrong indexes and leader epochs, see {@link #indexFaults}.
+     */
     public List<Hole> check(long offset) {
         LogView view = log.view();
         int index = view.floorIndex(offset);
@@ -80,7 +83,7 @@ public final class LogRepair {
             boolean holds = found.equals(segment.holes())
                     || owner.applyRepair(
                             new RepairChange(view, !found.isEmpty(), writer -> writer.noteHoles(segment, found)));
-            // A cut or a deletion during the check looks like damage.
+            // A truncation or a deletion during the check looks like damage.
             return holds || (!view.isOutdated() && !segment.segment().log().isGone())
                     ? found.stream()
                             .filter(hole -> hole.to() > view.logStartOffset())
@@ -94,7 +97,7 @@ public final class LogRepair {
         }
     }
 
-    /** The base offsets of the segments whose transaction index cannot be read or has changed. That also fails reads of earlier segments. */
+    /** The base offsets of the segments whose transaction index is unreadable or has changed, which fails reads of earlier ones too. */
     public List<Long> findUnreadableIndexes() {
         LogView view = log.view();
         List<Long> found = new ArrayList<>();
@@ -117,7 +120,7 @@ public final class LogRepair {
         return List.copyOf(indexFaults);
     }
 
-    /** What the names of a repair's new files end in. */
+    /** A unique suffix for the new files of a repair. */
     static String nextSuffix() {
         return ".repair-" + NUMBERS.incrementAndGet() + SegmentFiles.CLEANED;
     }
@@ -139,7 +142,7 @@ public final class LogRepair {
             return whole;
         }
         try {
-            // A deleted file can be read for as long as it is open.
+            // An open file stays readable after its deletion, so its name is checked too.
             return log.context.disk().exists(segment.segment().log().path())
                     ? new SegmentSurvey(segment, file.channel(), endOffset, pace).findHoles(visitor)
                     : whole;
@@ -148,7 +151,7 @@ public final class LogRepair {
         }
     }
 
-    /** Copies as much of a hole as these replicas have. Not for a compacted log: a tombstone that it lacks may be gone from the others. */
+    /** Fetches as much of a hole as these replicas have. Not for a compacted log: the others may have dropped a lost tombstone. */
     public Outcome fill(Hole hole, List<Source> sources) {
         try {
             return hole instanceof DamagedBytes bytes ? patch(bytes, sources) : refill(hole, sources);
@@ -160,12 +163,12 @@ public final class LogRepair {
     }
 
     /**
-     * Reads from another replica the committed records that a new copy of this damaged or outdated log would give up. Only a replica that serves
-     * them all may be copied: one that knows of no damage may just not have looked.
+     * Checks that another replica serves the committed records that this damaged or outdated log would drop if it were copied again. Only
+     * such a replica may be the source: one that reports no damage may not have checked yet.
      *
      * @param from where an earlier call for this replica has stopped
      * @param below nothing is read from this offset on
-     * @return the offset that it does not serve intact; empty if it has served all
+     * @return the first offset that the replica does not serve intact; empty if it has served all
      */
     public OptionalLong findLacking(Source source, long from, long below) {
         LogView view = log.view();
@@ -188,12 +191,12 @@ public final class LogRepair {
     private Outcome patch(DamagedBytes hole, List<Source> sources) throws IOException {
         LogView view = log.view();
         if (hole.from() < view.localStartOffset()) {
-            // The others do not serve the deleted records, so the positions of the rest are unknown.
+            // Other replicas do not serve deleted records, so the file positions of the later batches are unknown.
             return Outcome.NEEDS_COPY;
         }
         SegmentView segment = view.segment(view.floorIndex(hole.segment()));
         HoleCopy copy = new HoleCopy(view, hole.from(), hole.to(), false, sources, pace);
-        // The repair of the missing rest cuts the partial batch off.
+        // A partial batch may remain: the repair of the missing range that follows truncates it.
         boolean mayLeavePartialBatch =
                 hole.end() == segment.size() && hole.to() < view.nextOffset(view.floorIndex(hole.segment()));
         int position = hole.start();
@@ -233,7 +236,7 @@ public final class LogRepair {
         }
     }
 
-    /** Adds one segment after the other. */
+    /** Fills a hole between segments, one new segment at a time. */
     private Outcome refill(Hole hole, List<Source> sources) throws IOException {
         LogView view = log.view();
         boolean isFirst = view.segment(0).baseOffset() >= hole.to();
@@ -255,7 +258,7 @@ public final class LogRepair {
         boolean contradictsIndexes;
         try {
             int bytes = write(SegmentFiles.path(log.directory, base, SegmentFiles.LOG + suffix), first, copy);
-            // The later segments are indexed anew only after the whole hole.
+            // The later segments can be reindexed only once the whole hole is filled.
             contradictsIndexes = outdatesIndexes(hole, copy) && copy.nextOffset() < hole.to();
             refill = contradictsIndexes ? Optional.empty() : index(view, hole, base, suffix, bytes, copy);
         } catch (IOException | RuntimeException failure) {
@@ -271,7 +274,7 @@ public final class LogRepair {
                 : refill(refill.get().rest().get(0), sources);
     }
 
-    /** The new segment's transaction index needs all batches before it, or a snapshot that was written while the log had them. */
+    /** Whether the new segment's transaction index can be built. That needs all earlier batches, or a snapshot that covers them. */
     private boolean knowsProducersBefore(Hole hole, LogView view) throws IOException {
         int index = view.holes().indexOf(hole);
         if (index <= 0) {
@@ -304,7 +307,7 @@ public final class LogRepair {
         return size;
     }
 
-    /** Makes the indexes of a new file, and forces all. Empty if the log has changed. */
+    /** Builds the indexes of a new segment, and fsyncs all its files. Returns empty if the log has changed meanwhile. */
     private Optional<RepairWriter.Refill> index(
             LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy) throws IOException {
         long end = copy.nextOffset();

@@ -18,7 +18,7 @@ final class LogRetention {
         this.writer = writer;
     }
 
-    /** Returns the deletion of the files, none when nothing expired. */
+    /** Removes the expired segments from the log. Returns the deletion of their files, or an empty list. */
     List<Deletion> deleteExpired(long nowMs) throws IOException {
         int count = Retention.expired(candidates(), log.config, log.startOffset, log.highWatermark, nowMs);
         if (count == log.segments.size() && !tryRoll(nowMs)) {
@@ -37,7 +37,7 @@ final class LogRetention {
         return removeFirst(count, log.config.fileDeleteDelayMs());
     }
 
-    /** Takes out the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5). Their files may go at once. */
+    /** Removes the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5), without a delete delay. */
     List<Deletion> trim(long belowOffset) throws IOException {
         int count = log.segments.floorIndex(Math.min(belowOffset, storedEnd(log.view())));
         if (count > 0) {
@@ -57,7 +57,7 @@ final class LogRetention {
                 .orElse(0L);
     }
 
-    /** A recovery from before the log was tiered has left segments without snapshots. A full disk needs the trim more. */
+    /** Writes a missing snapshot: a recovery before the log was tiered may have left none. A full disk skips it, so the trim goes on. */
     private void keepProducers(long offset) {
         try {
             log.replay.requireSnapshot(log.view(), offset);

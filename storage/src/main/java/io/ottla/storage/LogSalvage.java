@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Gives up the holes of a log that is not open (safety rule R11). Every intact batch stays, and every transaction keeps its outcome.
- * What cannot be done is refused with an {@link IllegalArgumentException}, before anything is changed. One thread.
+ * Removes the holes of a closed log by accepting the loss of their records (safety rule R11). Every intact batch stays, and every transaction
+ * keeps its outcome. An impossible salvage throws {@link IllegalArgumentException} before any change. One thread.
  */
 public final class LogSalvage {
     private final LogContext context;
@@ -54,7 +54,7 @@ public final class LogSalvage {
      * Reads the whole log, and changes nothing.
      *
      * @param clean whether the node was shut down cleanly
-     * @param stated the outcomes of the transactions that no file tells of, by their first offsets
+     * @param stated the outcomes of the transactions that the files cannot decide, by their first offsets
      */
     public static LogSalvage plan(
             LogContext context, TopicPartition partition, boolean clean, Map<Long, Outcome> stated) throws IOException {
@@ -70,7 +70,7 @@ public final class LogSalvage {
             throw new IllegalArgumentException(directory + " has no segment");
         }
         SegmentList all = new SegmentList(segments);
-        // Only flushed holes are given up, so the plan is that of a clean shutdown.
+        // Only flushed holes may be salvaged, so plan as after a clean shutdown.
         Trust trust = Trust.of(true, context.checkpoints().logStart(partition), 0, 0, 0, 0);
         LogSurvey survey = new LogSurvey(notes.segments(), trust, all.firstOffset(), Integer.MAX_VALUE);
         for (int index = 0; index < all.size(); index++) {
@@ -83,7 +83,7 @@ public final class LogSalvage {
             Segment lost =
                     new Segment(context.handles(), directory, holes.get(0).from(), "", Map.of(), 0);
             parts.add(new SurveyedSegment(lost, all.firstOffset(), holes.subList(0, 1)));
-            // Retention by time would wait for a segment without a timestamp.
+            // Retention by time would be held up by a segment without a timestamp.
             lastTimestampMs = 0;
         }
         for (int index = 0; index < all.size(); index++) {
@@ -111,7 +111,7 @@ public final class LogSalvage {
                             .containsAll(stored.openTransactions().entrySet())
                     && !stated.containsValue(Outcome.OPEN);
             if (fillings.isEmpty() || fits) {
-                // As the next start does. A snapshot knows of batches that were compacted or deleted.
+                // Use the snapshot, as the next start will: it covers batches that were compacted or deleted.
                 state = stored;
             } else if (!stored.openTransactions().equals(state.openTransactions())) {
                 correctedSnapshots.put(base, state.snapshot());

@@ -14,13 +14,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A range of one segment's file, held open until released: made for {@code sendfile}. It starts at a batch's first byte (of the batch that holds the
- * offset asked for) and may end within a batch. Any thread.
+ * A byte range of one segment file, for {@code sendfile}. The file stays open until the slice is released. The range starts with the batch
+ * that holds the requested offset, and may end within a batch. Any thread.
  */
 public final class LogSlice {
     private static final int READ_AHEAD_BYTES = 128 * 1024;
 
-    /** Small batches share a read, and little of a large one is copied. */
+    /** Large enough that small batches share a read, and small enough that little of a large batch is copied. */
     private static final int HEADER_WINDOW = 2 * 1024;
 
     private final @Nullable OpenFile file;
@@ -55,7 +55,7 @@ public final class LogSlice {
         return length == 0;
     }
 
-    /** The segment's file; only of a slice that is not empty. */
+    /** The segment's file. Throws for an empty slice. */
     public FileChannel channel() {
         if (file == null) {
             throw new IllegalStateException("an empty slice has no file");
@@ -63,25 +63,22 @@ public final class LogSlice {
         return file.systemChannel();
     }
 
-    /**
-     * Whether the log has been cut since this was read: what stands in the range now may be something else (safety rule R4). To be asked
-     * after each part of it is read.
-     */
+    /** Whether the log was truncated since the lookup, so that the range may hold other bytes (safety rule R4). Check after each read. */
     public boolean isOutdated() {
         return view != null && view.isOutdated();
     }
 
-    /** Whether a reader may have to wait for the disk: {@link #readAhead} first, on a thread that may. A guess, of what this process read and wrote. */
+    /** Estimates whether the range is outside the page cache. If so, call {@link #readAhead} first, on a thread that may block. */
     public boolean isCold() {
         return length > 0 && !segment.segment().pageCache().covers(position, position + length);
     }
 
-    /** Whether it has records of a segment that takes no more, so that no wait would make it longer. */
+    /** Whether the slice has records of a sealed segment, so that waiting for appends would not make it longer. */
     public boolean isSealed() {
         return length > 0 && (view == null || segment != view.segment(view.segmentCount() - 1));
     }
 
-    /** Whether it has records, and its local log has more behind them. */
+    /** Whether the slice has records, and the local log has more after them. */
     public boolean endsBeforeLog() {
         return length > 0
                 && view != null
@@ -89,7 +86,7 @@ public final class LogSlice {
     }
 
     /**
-     * Has the range read into the page cache; waits for the disk. The caller must hold the slice meanwhile.
+     * Reads the range into the page cache, and waits for the disk. The caller must hold the slice meanwhile.
      *
      * @throws StorageException if the disk fails
      */
@@ -114,7 +111,7 @@ public final class LogSlice {
         segment.segment().pageCache().read(position, end);
     }
 
-    /** As {@link #readAhead}, of a segment whose records end at this offset. Returns whether the batches are intact. */
+    /** Reads the range into the page cache, and returns whether its batches are intact. The segment's records end at this offset. */
     boolean checkAhead(long endOffset) throws IOException {
         FileChannel channel = Objects.requireNonNull(file).channel();
         boolean intact = new SegmentSurvey(segment, channel, endOffset, bytes -> {}).isIntact((int) position, length);
@@ -124,7 +121,7 @@ public final class LogSlice {
         return intact;
     }
 
-    /** It could not be sent. The next reader has it read ahead, which shows whether the disk is to blame. */
+    /** Reports that sending failed. The range then counts as cold, and the next read-ahead shows whether the disk is at fault. */
     public void failed() {
         segment.segment().pageCache().doubt(position);
     }
@@ -144,12 +141,12 @@ public final class LogSlice {
         return segment.baseOffset();
     }
 
-    /** An offset above all that are in the range; the largest long where the index does not tell. */
+    /** An offset above all offsets in the range; {@code Long.MAX_VALUE} if the index gives no bound. */
     long boundAbove() throws IOException {
         return segment.boundAbove(position + length);
     }
 
-    /** Copies as much as fits, from the range's start. Returns the bytes copied: fewer than both sizes only where the log was cut meanwhile. */
+    /** Copies as much of the range as fits, and returns the number of bytes. It copies less only if the log was truncated meanwhile. */
     public int copyTo(ByteBuffer target) {
         return copyTo(target, position, length);
     }
@@ -216,14 +213,14 @@ public final class LogSlice {
         }
     }
 
-    /** A part of the range, in bytes from its start. The part takes the file over, so this slice counts as released. */
+    /** A part of the range, in bytes from its start. The new slice takes over the file reference, so this slice counts as released. */
     public LogSlice narrow(int from, int to) {
         Objects.checkFromToIndex(from, to, length);
         markReleased();
         return new LogSlice(file, position + from, to - from, segment, view, abortedInTier);
     }
 
-    /** The same range, known to come from tiered storage with these aborted transactions. This slice counts as released. */
+    /** Returns the range as a slice from tiered storage with these aborted transactions. This slice counts as released. */
     LogSlice fromTier(List<AbortedTransaction> aborted) {
         markReleased();
         return new LogSlice(file, position, length, segment, null, aborted);
@@ -235,7 +232,7 @@ public final class LogSlice {
         return abortedInTier;
     }
 
-    /** Gives the file back; to be called exactly once, when the last byte has been sent. */
+    /** Releases the file. Call exactly once, after the last byte has been sent. */
     public void release() {
         markReleased();
         if (file != null) {

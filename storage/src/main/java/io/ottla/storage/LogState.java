@@ -27,11 +27,11 @@ final class LogState {
     final Truncations truncations = new Truncations();
     final ProducerMemory.Account producerMemory;
 
-    // Written by the log's single writer, read by whoever plans a compaction.
+    // Written by the log's single writer, and read by the thread that plans a compaction.
     volatile LogConfig config;
     ProducerStates producers;
 
-    /** The local start. */
+    /** The local start offset. A tiered log may have earlier records in the store. */
     long startOffset;
 
     long highWatermark;
@@ -64,7 +64,7 @@ final class LogState {
         this.producerMemory = context.options().producerMemory().new Account(partition);
         this.startOffset = loaded.startOffset();
         this.endOffset = loaded.endOffset();
-        // Only committed records are compacted, and a crash may have set the watermark back further.
+        // Only committed records are compacted, and after a crash the checkpointed high watermark may be lower.
         long committed = Math.max(opening.highWatermark(), context.checkpoints().cleanedTo(partition));
         this.highWatermark = Math.max(startOffset, Math.min(committed, endOffset));
         long flushed = Math.min(Math.min(opening.recoveryPoint(), loaded.forcedTo()), endOffset);
@@ -84,7 +84,7 @@ final class LogState {
         LoadedLog loaded = new LogLoader(context, opening, config, nowMs).load();
         LogState log = new LogState(context, opening, config, loaded, nowMs);
         if (!opening.clean() || loaded.forcedTo() < loaded.endOffset()) {
-            // What was written before the crash may never have been forced.
+            // What was written before the crash may never have been fsynced.
             log.flush.namesChanged();
             log.flush.epochsChanged();
         }
@@ -92,7 +92,7 @@ final class LogState {
         log.endCompactedTransactions();
         context.checkpoints().lowerCleaned(log.partition, log.endOffset);
         context.checkpoints().lowerRecoveryPoint(log.partition, log.flush.flushedOffset());
-        // Many logs are opened at once and most of them wait: each opens its files again when it is used.
+        // Many logs are opened at once and most stay idle. Each reopens its files on first use.
         log.segments.evict();
         log.producersChanged(nowMs);
         return log;
@@ -102,7 +102,7 @@ final class LogState {
         return view;
     }
 
-    /** Follows a rebuild of the producers, and shows readers the result. */
+    /** Call after a rebuild of the producer state. Ends the transactions whose markers were compacted away, and publishes a view. */
     void endCompactedTransactions() throws IOException {
         publish();
         ProducerReplay.endCompactedTransactions(
@@ -110,7 +110,7 @@ final class LogState {
         publish();
     }
 
-    /** Counts the producers for the node, which may make the log forget some. */
+    /** Updates this log's share of the node's producer memory, which may evict producers. */
     void producersChanged(long nowMs) {
         producers.setTime(nowMs);
         producerMemory.update(producers);
@@ -120,7 +120,7 @@ final class LogState {
         return epochs;
     }
 
-    /** Takes epochs in that are not yet in the checkpoint. */
+    /** Changes the epochs in memory. The next {@link #writeEpochs} checkpoints them. */
     void changeEpochs(LeaderEpochs changed) {
         if (!changed.equals(epochs)) {
             epochs = changed;
@@ -138,7 +138,7 @@ final class LogState {
         epochs = epochs.truncateFromStart(logStart());
     }
 
-    /** Gives up the offsets before the first segment, whose files are lost. */
+    /** Moves the start offset up to the first segment, because the earlier segments are lost. */
     void startAtFirstSegment() {
         highWatermark = Math.max(highWatermark, segments.firstOffset());
         advanceStart(segments.firstOffset());
@@ -150,23 +150,23 @@ final class LogState {
         return LogView.logStart(startOffset, tier);
     }
 
-    /** Takes in what tiered storage holds; null for a log without it. */
+    /** Sets the range that tiered storage holds; null if the log is not tiered. */
     void setTier(@Nullable TieredRange range) {
         tier = range == null ? null : new TieredView.Link(range, config, context.disk(), replay);
         advanceStart(range == null ? startOffset : Math.min(range.start(), highWatermark));
     }
 
-    /** Deletes the checkpoint, and puts these epochs in force. */
+    /** Deletes the leader epoch checkpoint, and replaces the epochs in memory. */
     void replaceEpochs(LeaderEpochs next) throws IOException {
         epochFile.delete();
         epochs = next;
         epochsUnwritten = true;
     }
 
-    /** Writes the checkpoint where it differs from these epochs or from those in force, and puts them in force. */
+    /** Makes these epochs current, and writes the checkpoint unless it already has them. */
     void writeEpochs(LeaderEpochs next) throws IOException {
         if (epochsUnwritten || !next.equals(epochs)) {
-            // Recovery reads lost epochs from the batches, and a tiered log lacks the older ones.
+            // A tiered log fsyncs the file, because recovery cannot read the older epochs from local batches.
             epochFile.write(next, config.tier().enabled());
             flush.epochsChanged();
             epochs = next;
@@ -174,7 +174,7 @@ final class LogState {
         }
     }
 
-    /** Writes the epochs in force; with a full disk the next append, which needs them written, does it or fails. */
+    /** Checkpoints the current epochs. On a full disk that is left to the next append, which fails if it cannot do it. */
     void tryWriteEpochs() {
         try {
             writeEpochs(epochs);
@@ -183,7 +183,7 @@ final class LogState {
         }
     }
 
-    /** Comes before a new record or leader epoch. An owner that must not wait for the disk has flushed the cut by then. */
+    /** Fsyncs a pending truncation before a new record or leader epoch. An owner that must not block flushes the log first. */
     void forceCut() {
         try {
             flush.forceCut(segments);
@@ -206,7 +206,7 @@ final class LogState {
         return all.truncateFromStart(shown.logStartOffset()).truncateFromEnd(shown.logEndOffset());
     }
 
-    /** Writes the checkpoint again if it has changed on the disk. Returns whether it had. */
+    /** Rewrites the leader epoch checkpoint if it was changed on disk, and returns whether it was. */
     boolean restoreEpochFile() throws IOException {
         boolean changed = !epochsUnwritten && !epochFileHolds(view);
         epochsUnwritten |= changed;
@@ -214,7 +214,7 @@ final class LogState {
         return changed;
     }
 
-    /** Stores the gaps, and puts them in force unless the disk is full. */
+    /** Stores the copied gaps. On a full disk the old ones stay in effect. */
     void setGaps(CopiedGaps next) {
         try {
             if (!next.equals(notes.gaps())) {
@@ -225,18 +225,18 @@ final class LogState {
         }
     }
 
-    /** A number that no other replacement of segments in this log has. */
+    /** A number that is unique among the segment swaps of this log. */
     long nextReplacement() {
         replacements++;
         return replacements;
     }
 
-    /** Shows readers the log as it is. */
+    /** Publishes a view of the current state. */
     void publish() {
         publish(segments.sealedViews(), segments.active().view());
     }
 
-    /** Shows readers these segments only. */
+    /** Publishes a view with only these segments. */
     void publish(SegmentView[] sealedViews, SegmentView active) {
         view = newView(sealedViews, active);
     }
@@ -245,7 +245,7 @@ final class LogState {
         return new StorageException(directory + ": " + what + " failed", failure);
     }
 
-    /** Passes over a full disk, after which the log is as it was; anything else fails it. */
+    /** Counts the failure if the disk is full, and otherwise throws a {@link StorageException}. A full disk leaves the log unchanged. */
     void failUnlessOutOfSpace(String what, IOException failure) {
         if (!DiskErrors.isOutOfSpace(failure)) {
             throw failed(what, failure);

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Divides a log that is not open into {@link Range ranges}. It changes no file. The caller hands it the segments in order: it trusts the
- * first ones, and reads the others whole with a {@link SegmentSurvey}. One thread.
+ * Divides a closed log into {@link Range ranges}, and changes no file. The caller passes the segments in order. The survey trusts the first
+ * ones, and reads the others whole with a {@link SegmentSurvey}. One thread.
  */
 final class LogSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(LogSurvey.class);
@@ -41,7 +41,7 @@ final class LogSurvey {
     private int position;
     private long offset;
 
-    // The intact batches that follow that place, and the last of them.
+    // The run of intact batches from there on, and its last batch.
     private int runEnd;
     private long runEndOffset;
     private int lastStart;
@@ -49,7 +49,7 @@ final class LogSurvey {
     private int lastEpoch = -1;
     private boolean isLastDoubtful;
 
-    /** {@code knownEpoch} is the newest leader epoch of an intact checkpoint; the largest int without one. */
+    /** {@code knownEpoch} is the newest leader epoch of an intact checkpoint; {@code Integer.MAX_VALUE} without one. */
     LogSurvey(Optional<SegmentNotes> stored, Trust trust, long firstOffset, int knownEpoch) {
         this.notes = stored.orElse(SegmentNotes.startingAt(firstOffset));
         this.hasNotes = stored.isPresent();
@@ -77,14 +77,14 @@ final class LogSurvey {
         return file.size() > notedSizes.getOrDefault(file.baseOffset(), Integer.MAX_VALUE);
     }
 
-    /** Takes none of the file's records, because they may have been deleted since. */
+    /** Marks the whole file as unusable, because it may hold records that a compaction has deleted since. */
     void reject(Segment file, long next) {
         if (begin(file, next)) {
             add(Finding.UNUSABLE, file.size(), next);
         }
     }
 
-    /** Reads nothing of a segment that has its noted size, and only the last batches of any other. */
+    /** Adds a flushed segment. Reads nothing if the file has its noted size, and otherwise only its last batches. */
     void trust(Segment file, long next) throws IOException {
         begin(file, next);
         if (notes.whole().contains(new Whole(segment, file.size(), next))) {
@@ -105,7 +105,7 @@ final class LogSurvey {
         }
     }
 
-    /** Takes the last segment as intact up to this offset. */
+    /** Adds the last segment as intact up to this offset, without reading it. */
     void trustLast(Segment file, long endOffset) {
         begin(file, OPEN_END);
         add(Finding.INTACT, file.size(), endOffset);
@@ -122,7 +122,7 @@ final class LogSurvey {
             SegmentSurvey survey = new SegmentSurvey(file.view(), open.channel(), next, bytes -> {});
             survey.findHoles(batch -> visit(batch, survey, next));
             if (runEnd < file.size() && next != OPEN_END && survey.hasBatchAt(runEnd, runEndOffset)) {
-                // A power failure has undone a truncation, and kept the segment that was begun behind it.
+                // A power failure has undone a truncation, but kept the segment that was created after it.
                 ranges.subList(before, ranges.size()).clear();
                 read(file, OPEN_END);
                 overlaps = true;
@@ -145,7 +145,7 @@ final class LogSurvey {
         }
     }
 
-    /** Returns false if an earlier segment reaches into this one. */
+    /** Starts the ranges of this segment. Returns false if an earlier segment overlaps it. */
     private boolean begin(Segment file, long next) {
         segment = file.baseOffset();
         position = 0;

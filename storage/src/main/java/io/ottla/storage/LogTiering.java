@@ -15,7 +15,7 @@ public final class LogTiering {
         this.writer = writer;
     }
 
-    /** Shows readers what the store holds; null if the topic is not tiered. The local start follows the log start, up to the high watermark. */
+    /** Publishes the range in tiered storage; null if not tiered. The local start follows the log start, up to the high watermark. */
     public void attach(@Nullable TieredRange range) {
         log.setTier(range);
         log.publish();
@@ -56,12 +56,12 @@ public final class LogTiering {
         }
     }
 
-    /** Deletes every local record, and goes on where the handover was taken. */
+    /** Deletes every local record, and restarts the log at the handover's offset. */
     public void rebuild(Handover handover) {
         rebuild(handover, Long.MAX_VALUE, 0);
     }
 
-    /** The same for a log whose records from {@code lostFrom} on are not the store's. They become a {@code StrayLogs stray log}. */
+    /** Restarts the log at the handover's offset. The store lacks the records from {@code lostFrom} on, so they become a stray log. */
     public void rebuild(Handover handover, long lostFrom, long nowMs) {
         try {
             new LogTruncation(log).rebuild(handover, lostFrom, nowMs);

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. The next flush
- * forces the cut ({@link UnforcedCut}). Used by the log's single writer.
+ * Truncates a log in a crash-safe order: publish the shorter view, lower the checkpoints, then truncate the files. The next flush makes the
+ * truncation durable ({@link UnforcedCut}). Used by the log's single writer.
  */
 final class LogTruncation {
     private final LogState log;
@@ -25,18 +25,18 @@ final class LogTruncation {
         this(log, null);
     }
 
-    /** With {@code kept}, what is cut is set aside there instead of deleted (safety rule R12). */
+    /** With {@code kept}, the removed records are set aside there instead of deleted (safety rule R12). */
     LogTruncation(LogState log, @Nullable KeptRecords kept) {
         this.log = log;
         this.kept = kept;
     }
 
-    /** Leaves nothing from this offset on; a batch that holds it goes as a whole. */
+    /** Removes all records from this offset on. A batch that contains the offset is removed whole. */
     void truncateTo(long offset) throws IOException {
         if (offset >= log.endOffset) {
             return;
         }
-        // A tiered log keeps the snapshot at its first offset, which tells of the producers in the store.
+        // A tiered log keeps the snapshot at its first offset, which has the producers of the records in the store.
         if (offset < log.segments.firstOffset() + (log.config.tier().enabled() ? 0 : 1)) {
             restartAt(offset, cutHole(log.startOffset, offset));
             return;
@@ -76,8 +76,8 @@ final class LogTruncation {
     }
 
     /**
-     * What a cut at {@code offset} leaves of the holes behind the last intact record, if anything. The log stays damaged there: a
-     * shorter one would pass for whole, and as leader it would have the others cut those records (safety rule R11).
+     * The hole that remains between the last intact record and {@code offset}, if any. The log must stay damaged there: a shorter log would
+     * look intact, and as leader it would make the followers truncate those records (safety rule R11).
      */
     private List<Hole> cutHole(long intactEnd, long offset) throws IOException {
         long to = log.view().holes().stream()
@@ -87,7 +87,7 @@ final class LogTruncation {
         return to == intactEnd ? List.of() : List.of(log.replay.missing(log.segments, intactEnd, to));
     }
 
-    /** Leaves nothing at all; the log goes on at this offset. */
+    /** Removes all records, and restarts the log at this offset. */
     void restartAt(long offset) throws IOException {
         restartAt(offset, List.of());
     }
@@ -95,15 +95,15 @@ final class LogTruncation {
     private void restartAt(long offset, List<Hole> left) throws IOException {
         log.flush.writeAhead().leave();
         if (kept != null && !log.view().holes().isEmpty()) {
-            // A crash then leaves a log that lacks its start. A prefix would look whole, and could keep a key without
-            // its tombstone.
+            // Move the first segment first, so that a crash leaves a log that visibly lacks its start. A prefix would
+            // look intact, and could keep a key without its tombstone.
             kept.moveAhead(log.segments.get(0));
         }
         boolean keepsStart = offset == log.startOffset;
         List<Segment> segments = beginEmpty(offset, left);
         DirectoryCheckpoints checkpoints = log.context.checkpoints();
         if (keepsStart && checkpoints.logStart(log.partition) < offset) {
-            // For a moment no segment tells where the log starts.
+            // For a moment there is no segment, so only the checkpoint has the log start offset.
             checkpoints.raiseLogStart(log.partition, offset);
         }
         if (kept != null) {
@@ -115,10 +115,10 @@ final class LogTruncation {
         } else {
             log.sealed.forgetSegments();
         }
-        // They tell of producers and transactions of which nothing is left here.
+        // The snapshots describe producers and transactions whose records are gone.
         log.replay.deleteSnapshotsAfter(-1);
         if (left.isEmpty() || log.config.tier().enabled()) {
-            // They would pass for the epochs of the records that were skipped, or that are in the store.
+            // The old epochs would be taken for those of the skipped records, or of the records in the store.
             log.replaceEpochs(LeaderEpochs.EMPTY);
         }
         log.segments.replaceFrom(0, Segment.create(log.context.handles(), log.directory, offset, 0));
@@ -130,9 +130,9 @@ final class LogTruncation {
     }
 
     /**
-     * Replaces the log by an empty one that knows the epochs and producers before it (safety rule T9). The old epochs go after the
-     * old records, and the new ones are written last. So a crash leaves the old log with its epochs, perhaps shorter, or an empty log
-     * that has either everything or no epochs.
+     * Replaces the log by an empty one with the handover's epochs and producers (safety rule T9). The old epochs are deleted after the old
+     * records, and the new epochs are written last. So a crash leaves the old log with its epochs, perhaps shorter, or an empty log that has
+     * either the whole handover or no epochs.
      *
      * @param lostFrom the segments with records from this offset on are set aside instead of deleted (safety rule R12)
      */
@@ -166,7 +166,7 @@ final class LogTruncation {
         log.flush.forceCut(log.segments);
     }
 
-    /** Shows readers an empty log at this offset. Returns the segments to delete. */
+    /** Publishes an empty log at this offset, and returns the segments to delete. */
     private List<Segment> beginEmpty(long offset, List<Hole> left) throws IOException {
         log.startOffset = left.isEmpty() ? offset : log.startOffset;
         begin(
@@ -180,10 +180,10 @@ final class LogTruncation {
                 .toList();
     }
 
-    /** Where a segment is to be cut, and where the log ends then. */
+    /** The file position at which a segment is truncated, and the resulting log end offset. */
     private record Cut(int position, long endOffset) {}
 
-    /** The log ends right after the last kept batch, even if the offset lies in a compaction gap. The next segment then starts without a gap. */
+    /** The log ends right after the last kept batch, even if the offset lies in a compaction gap. So no gap precedes the next segment. */
     private static Cut find(SegmentView segment, long offset, List<Hole> holes) throws IOException {
         OpenFile file = segment.acquire();
         try {
@@ -210,7 +210,7 @@ final class LogTruncation {
         }
     }
 
-    /** The log ends at {@code intactEnd}, or behind the hole that is {@code left} there. */
+    /** Publishes the shorter log and lowers the checkpoints. The log ends at {@code intactEnd}, or after the hole in {@code left}. */
     private void begin(long intactEnd, List<Hole> left, long cutSegment, SegmentView[] sealed, SegmentView active)
             throws IOException {
         long newEnd = left.isEmpty() ? intactEnd : left.get(0).to();
@@ -237,7 +237,7 @@ final class LogTruncation {
                 log.sealed.holesFrom(log.startOffset).stream().anyMatch(hole -> hole.to() > replayedFrom);
         log.tryWriteEpochs();
         if (!log.notes.hasUnforcedCut()) {
-            // The disk is full, so the next process would not know of the cut.
+            // The disk is too full to note the truncation for the next process, so fsync it now.
             log.flush.forceCut(log.segments);
         }
         log.endCompactedTransactions();

@@ -73,12 +73,12 @@ public final class LogView {
         return localStartOffset;
     }
 
-    /** If the log is compacted, the records that have replaced those of its gaps lie below this offset. */
+    /** In a compacted log, the records that superseded those in its gaps lie below this offset. */
     public long replacedBelow() {
         return Math.max(active.baseOffset(), gaps.replacedBelow());
     }
 
-    /** The copied gaps, as long as the log lacks records that have replaced theirs. */
+    /** The copied gaps, while the log still lacks some of the records that superseded them. */
     public Optional<CopiedGaps> openGaps() {
         return logEndOffset < gaps.replacedBelow() ? Optional.of(gaps) : Optional.empty();
     }
@@ -88,12 +88,12 @@ public final class LogView {
         return tier == null ? Optional.empty() : Optional.of(new TieredView(this, tier));
     }
 
-    /** Everything below is replicated as far as it must be. */
+    /** All records below this offset are committed. */
     public long highWatermark() {
         return highWatermark;
     }
 
-    /** Everything below is decided: neither above the high watermark nor of an open transaction. */
+    /** The high watermark, or the first offset of the earliest undecided transaction if that is lower. */
     public long lastStableOffset() {
         return lastStableOffset;
     }
@@ -103,7 +103,7 @@ public final class LogView {
         return logEndOffset;
     }
 
-    /** The offsets that it cannot serve, in order. A log with any is damaged. */
+    /** The offset ranges that the log cannot serve, in order. A log with any hole is damaged. */
     public List<Hole> holes() {
         return holes;
     }
@@ -117,7 +117,7 @@ public final class LogView {
         }
     }
 
-    /** How often the log had been cut; a slice read under a smaller number may lie above the cut. */
+    /** The log's number of truncations when this view was made. A slice from a view with a smaller number may be stale. */
     public long truncations() {
         return truncations;
     }
@@ -131,7 +131,7 @@ public final class LogView {
         return bytes;
     }
 
-    /** About how many bytes the records from this offset on take. It reads no file, and takes the records of a segment to be equal. */
+    /** Estimates the bytes from this offset on. It reads no file, and assumes that the records of a segment have equal sizes. */
     public long estimateBytesFrom(long offset) {
         long bytes = 0;
         long end = logEndOffset;
@@ -154,7 +154,7 @@ public final class LogView {
         return bytes;
     }
 
-    /** Number of segments. */
+    /** The number of local segments, including the active one. */
     public int segmentCount() {
         return sealed.length + 1;
     }
@@ -181,7 +181,7 @@ public final class LogView {
         return new SliceLookup(this).read(offset, maxBytes, maxOffsetExclusive, minOneBatch);
     }
 
-    /** Whether {@link #read} may wait for the disk, for an offset below the log's end. A guess, which reads no file. */
+    /** Estimates, without reading a file, whether a {@link #read} below the log end offset may wait for the disk. */
     public boolean isCold(long offset) {
         int index = floorIndex(offset);
         return offset >= localStartOffset && segment(index).isCold(offset, nextOffset(index));
@@ -206,7 +206,7 @@ public final class LogView {
         }
     }
 
-    /** The offset behind a segment's last record: where the next segment begins, or the hole before that. */
+    /** The offset after a segment's last record: the base offset of the next segment, or the start of a hole before it. */
     long endOfRecords(int index) {
         long next = nextOffset(index);
         for (Hole hole : holes) {
@@ -226,25 +226,25 @@ public final class LogView {
         return bytes;
     }
 
-    /** Whether it is a view of the log with this count, which has not been cut since. */
+    /** Whether this view belongs to the log with this counter, and that log has not been truncated since. */
     boolean isCurrent(Truncations ofLog) {
         return ofLog == truncationsNow && !isOutdated();
     }
 
-    /** Whether the log has been cut since: what stands in its files is no longer what this view tells. */
+    /** Whether the log was truncated since, so that its files may no longer match this view. */
     boolean isOutdated() {
         return truncationsNow.count() != truncations;
     }
 
     /**
-     * The first local record whose timestamp is at or past this one; empty when there is none. The caller decides whether its offset may be told yet (below
-     * the high watermark, or last stable offset). Reads the disk.
+     * The first local record with at least this timestamp; empty if there is none. Reads the disk. The caller must check the offset against
+     * the high watermark or the last stable offset.
      */
     public Optional<OffsetAndTimestamp> offsetForTimestamp(long timestampMs) {
         return new TimestampLookup(this).first(timestampMs).map(this::beforeHole);
     }
 
-    /** The answer may have been in the hole before this record. A reader that starts there gets an error instead of skipping it. */
+    /** If a hole precedes the record, the true answer may be in it. Returns the hole's start, so that a reader fails and skips nothing. */
     private OffsetAndTimestamp beforeHole(OffsetAndTimestamp found) {
         return holes.stream()
                 .filter(hole -> hole.to() == found.offset())
@@ -281,8 +281,8 @@ public final class LogView {
     }
 
     /**
-     * The aborted transactions with records in {@code [from, to)}; reads the disk where there are any. Empty when a segment has been deleted or cut
-     * meanwhile, so that not all can be told: a newer view can, or says that the records are gone.
+     * The aborted transactions with records in {@code [from, to)}. Reads the disk if there are any. Returns empty if a segment was deleted or
+     * truncated meanwhile; the caller then retries with a newer view.
      *
      * @throws DamagedLogException if a transaction of the range may have ended in a hole
      */
@@ -291,17 +291,17 @@ public final class LogView {
     }
 
     /**
-     * The aborted transactions that the reader of a slice has to know of: as {@link #abortedTransactions(long, long)}, up to about the slice's end.
+     * The aborted transactions from {@code from} to about the slice's end. Returns empty if a segment was deleted or truncated meanwhile.
      *
      * @param from the first record wanted
      * @param slice what was read from there
-     * @param maxOffsetExclusive where reading ended at the latest
+     * @param maxOffsetExclusive the upper bound of that read
      */
     public Optional<List<AbortedTransaction>> abortedTransactions(long from, LogSlice slice, long maxOffsetExclusive) {
         return new AbortedLookup(this).ofSlice(from, slice, maxOffsetExclusive);
     }
 
-    /** The sealed segments as planning sees them. Reads the disk where the settings ask for the age of records. */
+    /** The sealed segments, for planning a compaction. Reads the disk if a compaction lag is configured. */
     List<SegmentFacts> sealedFacts(LogConfig config) throws IOException {
         List<SegmentFacts> facts = new ArrayList<>();
         for (int index = 0; index < sealed.length; index++) {
@@ -334,7 +334,7 @@ public final class LogView {
         return index == sealed.length ? active : sealed[index];
     }
 
-    /** The first offset behind a segment. */
+    /** The first offset after a segment. */
     long nextOffset(int index) {
         return index == sealed.length ? logEndOffset : segment(index + 1).baseOffset();
     }
@@ -370,8 +370,8 @@ public final class LogView {
     }
 
     /**
-     * Like {@link #endOffsetForEpoch}, as the leader of {@code leaderEpoch} answers it. A mirror's log lacks its leader's
-     * epoch, so an epoch between the log's last and the leader's ends at the log's end.
+     * Where an epoch ends, as the leader of {@code leaderEpoch} answers it. A mirror's log lacks its leader's epoch, so an epoch between the
+     * log's last and the leader's ends at the log end offset.
      */
     public EpochEndOffset endOffsetAsLeader(int epoch, int leaderEpoch) {
         EpochEndOffset end = endOffsetForEpoch(epoch);
@@ -381,8 +381,9 @@ public final class LogView {
     }
 
     /**
-     * Like {@link #endOffsetAsLeader}, for a follower, whose tail may be uncommitted. A copy that began within a compaction gap knows its
-     * first epoch only from the end of that gap. It cannot confirm what the follower has of an older epoch there.
+     * Where an epoch ends, as the leader answers a follower whose tail may be uncommitted. If this log was copied from within a compaction
+     * gap, it knows its first epoch only from the gap's end. It cannot confirm a follower's records of an older epoch there, so the answer is
+     * at most the local start offset.
      */
     public EpochEndOffset endOffsetForFollower(int epoch, int leaderEpoch) {
         boolean isOlderThanAll = epoch >= 0 && epochs.size() > 0 && epoch < epochs.epoch(0);

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One log's use of the {@link WriteAheadLog}. At most one of its segments has a stamp. The stamp goes when that segment is sealed or cut,
- * and then forced. A stamp whose file is missing takes no entry, so the segment is forced and gets a new one. Used by the log's single writer.
+ * One log's use of the {@link WriteAheadLog}. At most one segment has a stamp. The stamp is deleted once that segment has been sealed or
+ * truncated, and then fsynced. If the stamp's file is missing, the segment is fsynced and gets a new stamp. Used by the log's single writer.
  */
 final class LogWriteAhead {
     private static final int UNKNOWN = -1;
@@ -19,14 +19,14 @@ final class LogWriteAhead {
     private volatile @Nullable SegmentStamp stamp;
     private boolean hasStamped;
 
-    /** So many bytes of the stamped segment survive a power failure. Unknown until the stamp itself does. */
+    /** How many bytes of the stamped segment survive a power failure. Unknown until the stamp's file is durable. */
     private int durableBytes = UNKNOWN;
 
     /**
      * What one flush does for a stamped segment.
      *
-     * @param bytes its size when the flush was prepared
-     * @param entry null if the flush forces the segment
+     * @param bytes the segment's size when the flush was prepared
+     * @param entry null if the flush fsyncs the segment itself
      */
     record Part(SegmentStamp stamp, int bytes, WriteAheadLog.@Nullable Entry entry) {}
 
@@ -52,7 +52,7 @@ final class LogWriteAhead {
     }
 
     /**
-     * The part of a flush of all records, or null without a stamp that takes entries.
+     * Prepares the write-ahead part of a full flush. Returns null unless the active segment has a stamp that accepts entries.
      *
      * @param onlyRecords whether nothing but the end of the active segment needs a flush
      */
@@ -68,7 +68,7 @@ final class LogWriteAhead {
         return new Part(stamp, active.size(), enters ? context.writeAhead().add(stamp, durableBytes, length) : null);
     }
 
-    /** Notes a flush that was prepared after the last cut. */
+    /** Records a completed flush that was prepared after the last truncation, and deletes a stamp that is no longer needed. */
     void flushed(FlushTicket ticket) throws IOException {
         if (stamp == null) {
             return;
@@ -81,7 +81,7 @@ final class LogWriteAhead {
         }
     }
 
-    /** Comes before the log is cut at this position of a segment. It waits for no fsync, unless the stamp cannot be renamed. */
+    /** Call before a truncation at this position. Limits the stamp; the segment is fsynced only if the stamp cannot be renamed. */
     void cutting(long baseOffset, int position) throws IOException {
         if (stamp != null && stamp.baseOffset() >= baseOffset) {
             try {
@@ -94,12 +94,12 @@ final class LogWriteAhead {
             }
         }
         if (hasStamped) {
-            // With an older name of a stamp, a replay would take what the cut removes for damage.
+            // If a power failure restored an older stamp name, the replay would report the truncation as damage.
             context.disk().syncDirectory(directory);
         }
     }
 
-    /** Gives the stamp its lasting name. From any thread. */
+    /** Renames the stamp to its level 5 name, without {@code .tmp}. Any thread. */
     void migrate() throws IOException {
         SegmentStamp current = stamp;
         if (current != null) {
@@ -107,14 +107,14 @@ final class LogWriteAhead {
         }
     }
 
-    /** Comes before segments below this offset are replaced. */
+    /** Call before segments below this offset are replaced. A stamped one among them is fsynced and loses its stamp. */
     void replacingBelow(long offset) throws IOException {
         if (stamp != null && stamp.baseOffset() < offset) {
             leave();
         }
     }
 
-    /** Forces the stamped segment on this thread, so that the log needs no entry any more. */
+    /** Fsyncs the stamped segment on this thread and deletes the stamp, so that the log no longer depends on the write-ahead log. */
     void leave() throws IOException {
         if (stamp != null) {
             stamp.forceSegment();

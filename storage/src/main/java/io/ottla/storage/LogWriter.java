@@ -16,7 +16,7 @@ final class LogWriter {
         this.ofService = ServiceTopics.isOne(log.partition.topic());
     }
 
-    /** Writes a chunk and takes it in. Returns false, and has undone everything, when the disk is full. */
+    /** Writes a chunk and updates the log's state. If the disk is full, undoes the write and returns false. */
     boolean write(AppendChunk chunk, long nowMs) {
         if (log.context.options().keepsReserve()
                 && !log.context
@@ -33,7 +33,7 @@ final class LogWriter {
         log.forceCut();
         try {
             if (chunk.lastOffset() - log.endOffset > Integer.MAX_VALUE) {
-                // No segment spans this gap of a leader's compaction.
+                // The leader's compaction left a gap that is wider than the offsets of one segment can span.
                 log.sealed.allowGapBefore(chunk.baseOffset(), log.segments);
                 rollTo(chunk.baseOffset(), nowMs);
                 abortedBefore = 0;
@@ -81,7 +81,7 @@ final class LogWriter {
                 .mustRollBefore(chunk.bytes().remaining(), chunk.lastOffset(), chunk.maxTimestamp(), log.config, nowMs);
     }
 
-    /** The epoch of a batch that was not written may stay: it starts where the next batch of that epoch will. */
+    /** Undoes an append on a full disk. A new leader epoch may stay checkpointed, because the next batch of that epoch starts there. */
     private void undo(IOException failure, int abortedBefore) {
         log.failUnlessOutOfSpace("appending at offset " + log.endOffset, failure);
         Segment active = log.segments.active();

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * One of the files of a log directory that hold an offset for every partition: lines of topic, partition and offset.
  *
  * <p>A wrong digit could delete records, so the last entry is a checksum of the others. Kafka and older versions take it for a partition.
- * When they write it back, it loses its leading zero and counts no more.
+ * When they rewrite the file, the checksum loses its leading zero and is then ignored.
  */
 final class OffsetCheckpointFile {
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCheckpointFile.class);
@@ -83,7 +83,7 @@ final class OffsetCheckpointFile {
         }
     }
 
-    /** Overwrites the digits of one entry, padded with zeros, which needs no new block. The checksum is voided first. */
+    /** Overwrites the digits of one entry, padded with zeros, which needs no new block. The checksum is disabled first. */
     private void lowerInPlace(TopicPartition partition, long limit) throws IOException {
         Path file = directory.resolve(name);
         if (!disk.exists(file)) {
@@ -112,7 +112,7 @@ final class OffsetCheckpointFile {
         channel.force(true);
     }
 
-    /** Deletes the file, also for a power failure. */
+    /** Deletes the file and fsyncs the directory. */
     void delete() throws IOException {
         disk.delete(directory.resolve(name));
         disk.syncDirectory(directory);
@@ -138,14 +138,14 @@ final class OffsetCheckpointFile {
         }
     }
 
-    /** A file without a checksum is believed. */
+    /** A file without a checksum is trusted. */
     private static boolean isIntact(List<String[]> entries) {
         List<String> lines =
                 entries.stream().map(entry -> String.join(" ", entry)).toList();
         int last = lines.size() - 1;
         return last < 0
                 || !lines.get(last).startsWith(CHECKSUM_START)
-                // What an older version makes of the checksum 0.
+                // An older version rewrites the checksum 0, stored as "00", in this form.
                 || lines.get(last).equals(CHECKSUM_START)
                 || lines.get(last).equals(checksumOf(lines.subList(0, last)));
     }

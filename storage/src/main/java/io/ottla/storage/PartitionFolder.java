@@ -16,10 +16,10 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  * topic-7                    a partition
- * topic-7.0123abcd-delete    a deleted one, whose files are going
- * topic-7.0123abcd-stray     one that nobody can say the topic of, or a second one; left alone
- * topic-7.20261231T235959Z.01ab-stray   one that the metadata has not claimed since then; deleted after a while
- * topic-7.20261231T235959Z.cut_01ab-stray   committed records that a replica cut then; deleted after a while
+ * topic-7.0123abcd-delete    a deleted partition whose files await deletion
+ * topic-7.0123abcd-stray     a log of an unknown topic, or a duplicate; never deleted
+ * topic-7.20261231T235959Z.01ab-stray   a log that no replica has claimed since then; deleted after a while
+ * topic-7.20261231T235959Z.cut_01ab-stray   committed records that a replica truncated then; deleted after a while
  * topic-7.0123abcd-future    a copy on its way here from another log directory
  * </pre>
  */
@@ -58,7 +58,7 @@ public final class PartitionFolder {
         return strayName(partition, since, "");
     }
 
-    /** The name of a stray log with committed records that a replica cut at this time. */
+    /** The name of a stray log with committed records that a replica truncated at this time. */
     static String cutTailName(TopicPartition partition, Instant since) {
         return strayName(partition, since, CUT);
     }
@@ -95,13 +95,13 @@ public final class PartitionFolder {
         return unique(partition, FUTURE);
     }
 
-    /** The name that the folder of a copy gets when it is given up. */
+    /** The name that a future log's folder gets when the move is abandoned. */
     public static Path deletedFuture(Path folder) {
         String name = folder.getFileName().toString();
         return folder.resolveSibling(name.substring(0, name.length() - FUTURE.length()) + DELETED);
     }
 
-    /** The number of the partition that a folder of this name is a copy of; its topic is told by the folder's identity alone. */
+    /** The partition number in a future log's folder name. The topic name may be shortened, so only the topic id identifies the topic. */
     public static OptionalInt parseFuture(String name) {
         int dot = name.lastIndexOf('.');
         return dot > 0 && name.endsWith(FUTURE)
@@ -130,7 +130,7 @@ public final class PartitionFolder {
 
     private static String unique(TopicPartition partition, String id, String suffix) {
         String end = "-" + partition.partition() + "." + id + suffix;
-        // A topic's name may use up all that a folder's may have.
+        // A topic name can be almost as long as the longest folder name, so it may be shortened.
         return partition.topic().substring(0, Math.min(partition.topic().length(), MAX_NAME - end.length())) + end;
     }
 }

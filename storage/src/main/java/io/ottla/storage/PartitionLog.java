@@ -27,8 +27,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /**
  * One partition's log: a list of segments, of which the last is appended to.
  *
- * <p>Everything that changes the log is called by one thread at a time, the partition's owner. {@link #view} and {@link #recoveryPoint} may be called
- * from any. Methods that touch the disk throw {@link StorageException} when it fails; the log is of no use then until it is opened again.
+ * <p>Only the partition's owner changes the log, on one thread at a time. {@link #view} and {@link #recoveryPoint} are for any thread. A
+ * method throws {@link StorageException} when the disk fails, and the log must then be opened again.
  */
 public final class PartitionLog implements AutoCloseable {
     private final Uuid topicId;
@@ -36,16 +36,16 @@ public final class PartitionLog implements AutoCloseable {
     private final LogWriter writer;
     private State state = State.OPEN;
 
-    /** The old form works, so the next opening tries again. */
+    /** Stops further attempts to migrate the notes. The old files still work, and the next opening tries again. */
     private volatile boolean migrationFailed;
 
     /** Whether the log may be used. */
     public enum State {
         /** In use. */
         OPEN,
-        /** Everything is forced to disk. */
+        /** Closed cleanly: everything is flushed. */
         CLOSED,
-        /** To be opened again through recovery. */
+        /** Closed without a flush. The next opening must recover the log. */
         ABANDONED
     }
 
@@ -84,7 +84,7 @@ public final class PartitionLog implements AutoCloseable {
         return new LogTiering(log, writer);
     }
 
-    /** The changes that give up records which may have been acknowledged. */
+    /** The truncations that may remove acknowledged records. */
     public LogCuts cuts() {
         requireOpen();
         return new LogCuts(log);
@@ -95,7 +95,7 @@ public final class PartitionLog implements AutoCloseable {
         return log.config;
     }
 
-    /** Puts new settings in force. A log that becomes durable forces its earlier deletions with its next flush. */
+    /** Applies new settings. A log that becomes durable checkpoints its log start offset with the next flush. */
     public void updateConfig(LogConfig newConfig) {
         if (newConfig.isDurable() && !log.config.isDurable() && log.startOffset > 0) {
             log.flush.startMovesFrom(0);
@@ -124,10 +124,10 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Appends as the partition's leader: checks the batches as Kafka does, assigns offsets, leader epoch and timestamps in the buffer itself, and writes
-     * it in one go. A duplicate of an idempotent producer is answered with its first offsets while these are remembered, else as
-     * {@link AppendResult.Repeated}. After {@link Rejection#NO_SPACE} the same records may be tried again; after any other refusal their buffer must not
-     * be used any more.
+     * Appends as the leader. Validates the batches as Kafka does, assigns offsets, leader epoch and timestamps in the buffer itself, and
+     * writes it with one call. An idempotent producer's duplicate gets its original offsets while they are remembered, and otherwise
+     * {@link AppendResult.Repeated}. After {@link Rejection#NO_SPACE} the same records may be retried. After any other rejection the buffer
+     * must not be reused.
      */
     public AppendResult appendAsLeader(MemoryRecords records, AppendContext append) {
         requireOpen();
@@ -146,7 +146,7 @@ public final class PartitionLog implements AutoCloseable {
             return decided.get();
         }
         if (!writer.write(chunk, append.nowMs())) {
-            // The same buffer may be tried again, and then has to look like a client's.
+            // A retry with this buffer is validated as a client's batch, so the offset and epoch are reset.
             BatchHeader.assign(buffer, buffer.position(), 0, BatchHeader.NONE);
             return noSpace(log.directory);
         }
@@ -163,9 +163,9 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Appends what the leader of this epoch sent: offsets and epochs are assigned already, and the first offset is at or past the log's end. A last batch
-     * that did not arrive whole is left out; the result tells what was written, which is less than was sent when the disk becomes full. Where the
-     * leader's log starts within the first batch, an empty log moves its end back to that batch.
+     * Appends batches from the leader of this epoch. They already have offsets and epochs, and start at or after the log end offset. An
+     * incomplete last batch is skipped. The result covers only what was written, which is less if the disk fills up. If the leader's log
+     * starts within the first batch, an empty log restarts at that batch's base offset.
      */
     public AppendResult appendAsFollower(MemoryRecords records, int leaderEpoch, long nowMs) {
         requireOpen();
@@ -197,8 +197,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Cuts the log so that nothing from this offset on is left; a batch that holds the offset goes as a whole. Readers see the shorter view before the
-     * file is cut, and flushes under way count no more.
+     * Removes all records from this offset on; a batch that contains the offset is removed whole. Readers get the shorter view before the
+     * file is truncated. Flushes under way become invalid.
      */
     public void truncateTo(long offset) {
         requireOpen();
@@ -209,7 +209,7 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Deletes every record and goes on at this offset, as a follower whose leader's log starts behind its own end. */
+    /** Deletes every record and restarts the log at this offset, as a follower does when its log ends before its leader's starts. */
     public void truncateFullyAndStartAt(long offset) {
         requireOpen();
         try {
@@ -220,8 +220,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Moves the local start forward; files that are below it as a whole go with the next {@link #deleteExpired}. Returns whether it moved: not when
-     * the offset is below the present start or above the high watermark.
+     * Raises the local start offset. The next {@link #deleteExpired} removes the segments that lie wholly below it. Returns false if the
+     * offset is not above the current start, or is above the high watermark.
      */
     public boolean advanceLogStart(long offset) {
         requireOpen();
@@ -237,8 +237,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Takes segments beyond retention (by time, size or the log's start) out of the log. Returns the deletion of their files, none when nothing
-     * expired. The active segment is rolled first when it expired too, and where its records are due to be compacted.
+     * Removes the segments that have expired by time, size or the log start offset, and returns the deletion of their files, if any. The
+     * active segment is rolled first if it has expired too, or if its records are due for compaction.
      */
     public List<Deletion> deleteExpired(long nowMs) {
         requireOpen();
@@ -254,7 +254,10 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Gives the log's own files their names of level 5, and returns whether that took fsyncs. It waits on a full disk. From any thread. */
+    /**
+     * Migrates the notes and the stamp to their level 5 names. Returns whether that took fsyncs, or must be retried because of a full disk.
+     * Any thread.
+     */
     public boolean migrateNotes() {
         try {
             if (!migrationFailed) {
@@ -271,12 +274,12 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** How often a write was left undone for a full disk. It grows during a {@link #deleteExpired} that could not do all of its work. */
+    /** How many writes were skipped because the disk was full. It grows during a {@link #deleteExpired} that could not finish. */
     public long timesDiskWasFull() {
         return log.timesDiskWasFull;
     }
 
-    /** Forgets producers that have been silent for so long, and have no transaction open. */
+    /** Forgets the producers that have been idle for {@code silenceMs} and have no open transaction. */
     public void expireProducers(long nowMs, long silenceMs) {
         requireOpen();
         log.producers.expire(nowMs, silenceMs);
@@ -284,7 +287,7 @@ public final class PartitionLog implements AutoCloseable {
         log.producerMemory.forgetIdleIfCrowded(log.producers);
     }
 
-    /** What could be compacted now; from any thread. Nothing where segments are being deleted at this moment, or where a hole would pass for compacted afterwards. */
+    /** What can be compacted now; any thread. Nothing during a segment deletion, or with a hole, which would become a gap. */
     public Cleanable cleanable(long nowMs) {
         LogConfig config = log.config;
         LogView view = log.view();
@@ -299,15 +302,15 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Starts a compaction, to be run on another thread. It is void as soon as the log is cut or loses segments. */
+    /** Starts a compaction, to be run on another thread. A truncation or a segment deletion cancels it. */
     public LogCompaction startCompaction(long nowMs) {
         requireOpen();
         return new LogCompaction(log, cleanable(nowMs), nowMs);
     }
 
     /**
-     * Puts a compacted segment in the place of those it was made from. Returns the deletion of their files, which readers of older views go on using
-     * until then; empty, and nothing has happened, where the compaction is void.
+     * Replaces segments by their compacted version. Returns the deletion of the old files, which readers of older views can use until it
+     * runs. Returns empty, and changes nothing, if the compaction is cancelled.
      */
     public Optional<Deletion> replaceSegments(CompactedSegment compacted) {
         requireOpen();
@@ -318,12 +321,12 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Checks and repairs this log on another thread; from any thread. */
+    /** Creates a {@link LogRepair}, which checks and repairs this log on another thread. Any thread. */
     public LogRepair repair(LogRepair.Owner owner, IoThrottle pace) {
         return new LogRepair(log, owner, pace);
     }
 
-    /** Makes a change that a {@link LogRepair} asks for. Returns false if it is void, or if the disk is full. */
+    /** Applies a change from a {@link LogRepair}. Returns false if the log has changed meanwhile, or the disk is full. */
     public boolean applyRepair(RepairChange change, long nowMs) {
         requireOpen();
         try {
@@ -334,7 +337,7 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Notes that everything below the offset has been compacted, unless the log was cut meanwhile. */
+    /** Advances the cleaner's checkpoint to this offset, unless the log was truncated meanwhile. */
     public void finishCompaction(LogCompaction compaction, long endOffset) {
         if (compaction.truncations() == log.truncations.count()) {
             log.context.checkpoints().cleaned(log.partition, endOffset);
@@ -354,12 +357,12 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** All records below have been forced to disk; from any thread. */
+    /** All records below this offset are flushed. Any thread. */
     public long flushedOffset() {
         return log.flush.flushedOffset();
     }
 
-    /** The log's start, unless the log is durable and a power failure would bring an earlier one back. A flush is due then. */
+    /** The log start offset, or an older one that a power failure would restore in a durable log. In that case a flush is due. */
     public long safeStart() {
         return Math.min(log.flush.forcedStart(), log.logStart());
     }
@@ -374,12 +377,12 @@ public final class PartitionLog implements AutoCloseable {
         return log.flush.cut().isPending();
     }
 
-    /** Whether a flush is due by {@code flush.messages}, {@code flush.ms} or {@link WriteBehind}, or a sealed segment or a cut waits for one. */
+    /** Whether a flush is due by {@code flush.messages}, {@code flush.ms} or {@link WriteBehind}, or after a roll or a truncation. */
     public boolean isFlushDue(long nowMs) {
         return log.flush.isDue(log.segments, log.endOffset, log.config, nowMs);
     }
 
-    /** What has to be forced so that all records up to now survive a power failure. */
+    /** Prepares a flush that makes all records appended so far survive a power failure. */
     public FlushTicket prepareFlush(long nowMs) {
         requireOpen();
         return withStart(log.flush.prepare(log.segments, log.endOffset, log.truncations.count(), nowMs));
@@ -392,7 +395,7 @@ public final class PartitionLog implements AutoCloseable {
         return ticket;
     }
 
-    /** What {@link #isFlushDue} asks for: after a roll only the sealed segments, otherwise all records. */
+    /** Prepares the flush that {@link #isFlushDue} asks for: after a roll only the sealed segments, otherwise all records. */
     public FlushTicket prepareDueFlush(long nowMs) {
         requireOpen();
         if (!log.flush.isFullFlushDue(log.endOffset, log.config, nowMs)) {
@@ -407,7 +410,7 @@ public final class PartitionLog implements AutoCloseable {
         }
     }
 
-    /** Notes that a ticket has been forced. Returns false when a truncation came in between, so that it says nothing about the log as it is now. */
+    /** Records a completed flush. Returns false, and ignores the ticket, if the log was truncated since it was prepared. */
     public boolean flushed(FlushTicket ticket) {
         boolean valid = ticket.truncations() == log.truncations.count();
         try {
@@ -420,7 +423,7 @@ public final class PartitionLog implements AutoCloseable {
         return valid;
     }
 
-    /** Forces everything to disk and closes the files. The log may be opened again. */
+    /** Flushes everything and closes the files. The log may be opened again. */
     @Override
     public void close() {
         if (state != State.OPEN) {
@@ -440,8 +443,8 @@ public final class PartitionLog implements AutoCloseable {
     }
 
     /**
-     * Closes the files without writing anything, after a failure: the next opening checks the log as after a crash. What was read of it counts no more, as
-     * after a truncation: the log that is opened then may cut the same files.
+     * Closes the files after a failure, without writing anything. The next opening recovers the log as after a crash. Existing views and
+     * slices become outdated, because that recovery may truncate their files.
      */
     public void abandon() {
         if (state == State.OPEN) {
@@ -454,7 +457,7 @@ public final class PartitionLog implements AutoCloseable {
         return state;
     }
 
-    /** Takes over what another log of the same records knows besides them, so that it lasts. */
+    /** Takes the epochs, high watermark, copied gaps, start offset and producer state from the log that this one is a copy of. */
     public void takeOverFrom(PartitionLog other, long nowMs) {
         requireOpen();
         log.changeEpochs(other.log.epochs());

@@ -23,7 +23,7 @@ public final class PartitionMetadataFile {
 
     private PartitionMetadataFile() {}
 
-    /** Writes the file of a new folder; it is forced with the first flush. */
+    /** Writes the file of a new folder. The log's first flush fsyncs it. */
     public static void write(Disk disk, Path partitionDirectory, Uuid topicId) throws IOException {
         String content = VERSION_LINE + "\n" + TOPIC_ID_KEY + topicId + "\n";
         try (FileChannel channel = disk.open(partitionDirectory.resolve(NAME), Disk.Mode.CREATE)) {
@@ -31,7 +31,7 @@ public final class PartitionMetadataFile {
         }
     }
 
-    /** Whether the file holds only the start of its text, as when the power failed before it was forced. Zeros may follow. */
+    /** Whether the file holds only the start of its text, as when the power failed before its fsync. Zeros may follow. */
     public static boolean isTorn(Disk disk, Path partitionDirectory) throws IOException {
         try {
             String text = StandardCharsets.UTF_8
@@ -45,7 +45,7 @@ public final class PartitionMetadataFile {
         }
     }
 
-    /** Empty when the file is missing or damaged. */
+    /** The topic id; empty if the file is missing or damaged. */
     public static Optional<Uuid> read(Disk disk, Path partitionDirectory) throws IOException {
         try {
             String[] lines = StandardCharsets.UTF_8

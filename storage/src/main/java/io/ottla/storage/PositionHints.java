@@ -3,8 +3,8 @@ package io.ottla.storage;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Where recent appends to a segment ended: the offsets that followers, waiting consumers and the high watermark ask for next, found without the index.
- * Any thread; a lost hint costs an index lookup.
+ * Caches the file positions at which recent appends to a segment ended. Followers, waiting consumers and the high watermark ask for those
+ * offsets next. Any thread; a lost hint only costs an index lookup.
  */
 final class PositionHints {
     static final int NONE = -1;

@@ -12,7 +12,7 @@ import io.ottla.storage.producer.SequencedBatch;
 import java.util.Optional;
 import org.apache.kafka.common.record.TimestampType;
 
-/** Answers an append for its producers where it must not be written: a duplicate, or a refusal. */
+/** Checks an append against the producer state, and answers it if it is a duplicate or must be rejected. */
 final class ProducerGate {
     private ProducerGate() {}
 

@@ -6,50 +6,48 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bounds the producers that all logs of a node remember (safety rule X1). The last quarter is kept for logs that have few. Thread-safe.
- */
+/** Bounds the producer state of all logs of a node (safety rule X1). The last quarter is for logs with few producers. Thread-safe. */
 public final class ProducerMemory {
-    /** Clients give a batch up after at most five minutes by default, so an idle producer sends nothing again. */
+    /** By default clients stop retrying a batch within five minutes, so a producer that is idle for longer sends no duplicate. */
     public static final long IDLE_MS = 300_000;
 
     private static final int BYTES_EACH = 350;
 
-    /** In the last quarter, a log may have one producer for this many that are free. */
+    /** In the last quarter of the bound, a log may have one producer for every this many free slots. */
     private static final int FREE_FOR_EACH = 256;
 
-    /** No log is made to forget an active producer unless it has more than these. */
+    /** A log with at most this many producers never has to evict an active one. */
     private static final int FEW = 8;
 
     private final long most;
     private final AtomicLong held = new AtomicLong();
     private volatile @Nullable Shortage shortage;
 
-    /** A log had no room for a producer that is active, at this time of the day. */
+    /** A log had no room for an active producer at this wall-clock time. */
     public record Shortage(TopicPartition partition, int producers, long atMs) {}
 
-    /** No log has a producer yet. */
+    /** Creates a bound of this many bytes of heap. */
     public ProducerMemory(long bytes) {
         this.most = bytes / BYTES_EACH;
     }
 
-    /** The latest time that the bound hindered an active producer. */
+    /** The last time that the bound rejected or evicted an active producer. */
     public Optional<Shortage> lastShortage() {
         return Optional.ofNullable(shortage);
     }
 
-    /** The part of one log. For that log's single writer. */
+    /** One log's share of the bound. Used by that log's single writer. */
     public final class Account {
         private final TopicPartition partition;
         private int counted;
         private boolean closed;
 
-        /** It holds nothing yet. */
+        /** Creates an account without producers. */
         public Account(TopicPartition partition) {
             this.partition = partition;
         }
 
-        /** Whether a leader may take a producer that is new to the log. Idle ones make way for it. */
+        /** Whether a leader may accept a producer that is new to the log. Idle producers are evicted to make room. */
         public boolean admitsAnother(ProducerStates producers) {
             int before = producers.size();
             forgetIdleIfCrowded(producers);
@@ -60,7 +58,7 @@ public final class ProducerMemory {
             return admitted;
         }
 
-        /** Counts what the log has now. A follower or a loaded log cannot refuse, so beyond the bound it forgets its oldest producers. */
+        /** Recounts the log's producers. A follower or a loaded log cannot reject any, so above the bound it evicts the oldest. */
         public void update(ProducerStates producers) {
             int before = counted;
             count(producers.size());
@@ -73,7 +71,7 @@ public final class ProducerMemory {
             }
         }
 
-        /** Forgets idle producers if the log has more than its part. */
+        /** Evicts idle producers if the log has more than its share. */
         public void forgetIdleIfCrowded(ProducerStates producers) {
             if (!hasRoom()) {
                 producers.forgetSilent(IDLE_MS);
@@ -81,7 +79,7 @@ public final class ProducerMemory {
             count(producers.size());
         }
 
-        /** The log is not used any more. */
+        /** Releases the log's share when the log is closed. */
         public void close() {
             count(0);
             closed = true;

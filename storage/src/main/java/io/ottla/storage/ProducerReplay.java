@@ -25,7 +25,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Builds what a log knows of its producers from the newest intact snapshot and the batches behind it. */
+/** Rebuilds a log's producer state from the newest intact snapshot and the batches after it. */
 final class ProducerReplay {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerReplay.class);
 
@@ -50,7 +50,7 @@ final class ProducerReplay {
                 load(segments, from).firstUnstableOffset(Long.MAX_VALUE).orElse(from));
     }
 
-    /** As {@link #load}, for an open log. It throws at a damaged batch of the active segment, which a recovery then sets aside. */
+    /** Rebuilds the state for an open log. Throws at a damaged batch in the active segment, which a recovery then sets aside. */
     ProducerStates reload(SegmentList segments, long endOffset) throws IOException {
         return load(segments, endOffset, true);
     }
@@ -68,15 +68,15 @@ final class ProducerReplay {
         return producers;
     }
 
-    /** The state that the snapshot at exactly this offset holds, which is above 0. */
+    /** The state in the snapshot at exactly this offset, which must be above 0. Empty if that snapshot is missing or damaged. */
     Optional<ProducerStates> restore(long offset) throws IOException {
         ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
         return restoreNewest(producers, offset, offset) == offset ? Optional.of(producers) : Optional.empty();
     }
 
     /**
-     * An older snapshot may have a transaction open whose marker compaction has removed since. A marker goes only after all records of its
-     * transaction, and compaction passes no open one.
+     * Ends the transactions that are open in an older snapshot, but whose markers compaction has removed since. They have no batch left:
+     * compaction removes a marker only after all records of its transaction, and never passes an open transaction.
      */
     static void endCompactedTransactions(ProducerStates producers, LogView view, long cleanedTo) throws IOException {
         for (Map.Entry<Long, Long> open : producers.openTransactions().entrySet()) {
@@ -111,12 +111,12 @@ final class ProducerReplay {
         return context.disk().exists(SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT));
     }
 
-    /** The content of a snapshot at this offset; from any thread. Empty if the log has changed meanwhile. */
+    /** The producer state at this offset, in the snapshot format. Empty if the log has changed meanwhile. Any thread. */
     Optional<ByteBuffer> snapshotAt(LogView view, long offset) throws IOException {
         return stateAt(view, offset, bytes -> {}).map(ProducerStates::snapshot);
     }
 
-    /** As {@link #snapshotAt}, the state itself. */
+    /** The producer state at this offset. Empty if the log has changed meanwhile. Any thread. */
     Optional<ProducerStates> stateAt(LogView view, long offset, IoThrottle pace) throws IOException {
         try {
             ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
@@ -146,7 +146,7 @@ final class ProducerReplay {
         }
     }
 
-    /** Deletes the snapshots behind this offset: what they tell of may be gone. */
+    /** Deletes the snapshots above this offset, because the batches that they cover may be gone. */
     void deleteSnapshotsAfter(long offset) throws IOException {
         deleteSnapshots(snapshot -> snapshot > offset);
     }
@@ -159,7 +159,7 @@ final class ProducerReplay {
         }
     }
 
-    /** Of the snapshots that orderly ends left in the middle of segments only the newest is of use. */
+    /** Deletes the snapshots that clean shutdowns have left within segments, except the newest snapshot. */
     void deleteOldSnapshots(SortedSet<Long> found, SegmentList segments) throws IOException {
         Set<Long> old = new HashSet<>(found);
         if (!found.isEmpty()) {
@@ -178,7 +178,7 @@ final class ProducerReplay {
                 context.disk(), SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT), producers.snapshot());
     }
 
-    /** Notes the batch under the cursor, and returns the transaction that it aborts. */
+    /** Applies the cursor's batch to the producer state, and returns the transaction that it aborts, if any. */
     static Optional<AbortedTransaction> apply(BatchCursor cursor, ProducerStates producers) throws IOException {
         if (cursor.producerId() < 0) {
             return Optional.empty();
@@ -218,7 +218,7 @@ final class ProducerReplay {
         return 0;
     }
 
-    /** Newest first. */
+    /** The offsets of the snapshot files, newest first. */
     private List<Long> snapshots() throws IOException {
         return context.disk().list(directory).stream()
                 .map(entry -> SegmentFiles.offset(entry.name(), SegmentFiles.SNAPSHOT))

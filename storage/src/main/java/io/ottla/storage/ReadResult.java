@@ -22,7 +22,7 @@ public sealed interface ReadResult {
     /** The view is older than the deletion of a segment it needs: read again with the log's newest view. */
     record SegmentGone() implements ReadResult {}
 
-    /** The records are being loaded from tiered storage: read again when the attempt has ended. The stage does not fail. */
+    /** The records are being loaded from tiered storage: read again when the attempt has ended. The stage never completes exceptionally. */
     record Loading(CompletionStage<?> ended) implements ReadResult {}
 
     /** The records are in tiered storage, which has not delivered them for a while. A later read may succeed. */

@@ -64,7 +64,7 @@ public final class RecordTimes {
         return max;
     }
 
-    /** Offsets and timestamps only: a compressed batch of 1 MB can hold more than the heap does. */
+    /** Iterates without keys and values, because a compressed batch of 1 MB can hold more than the heap does. */
     private static <T> T walk(ByteBuffer batches, int at, Function<Iterator<Record>, T> reader) {
         ByteBuffer bytes = batches.slice(at, BatchHeader.sizeInBytes(batches, at));
         try {
@@ -78,7 +78,7 @@ public final class RecordTimes {
                 records.close();
             }
         } catch (RuntimeException malformed) {
-            // Without the cause: a decompressor's IOException would count against the disk.
+            // The cause is left out: a decompressor's IOException would be taken for a disk failure.
             throw new StorageException("the batch at offset " + BatchHeader.baseOffset(batches, at)
                     + " has malformed records: " + malformed);
         }

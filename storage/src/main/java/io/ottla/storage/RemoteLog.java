@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 /** Reads the records of one partition in tiered storage, from the log start up to the first local segment. No method waits for the store. */
 public interface RemoteLog {
     /**
-     * Reads as {@link LogView#read} does, or begins to load the records.
+     * Returns the records like {@link LogView#read} if they are loaded, and otherwise begins to load them.
      *
      * @param localStart where the local log begins, and reading ahead ends
      */

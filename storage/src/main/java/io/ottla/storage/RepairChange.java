@@ -2,13 +2,13 @@ package io.ottla.storage;
 
 import java.io.IOException;
 
-/** A change that a {@link LogRepair} asks of the log's single writer. It is void if the log was cut since its view. */
+/** A change that a {@link LogRepair} asks of the log's single writer. It is dropped if the log was truncated since its view. */
 public final class RepairChange {
     final LogView view;
     final Change change;
     private final boolean findsDamage;
 
-    /** Returns false, and has done nothing, if the log is not what the change was made for. */
+    /** Applies the change. Returns false, and does nothing, if the log has changed since the change was prepared. */
     interface Change {
         boolean make(RepairWriter log) throws IOException;
     }
@@ -23,7 +23,7 @@ public final class RepairChange {
         this.change = change;
     }
 
-    /** Whether a check has found damage. The whole disk may be to blame. */
+    /** Whether the change reports damage that a check has found. The cause may be a failing disk. */
     public boolean findsDamage() {
         return findsDamage;
     }

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Carries out a {@link RepairChange}. After a crash at any point the log has the same hole or a smaller one. Used by the log's single writer. */
+/** Applies a {@link RepairChange}. A crash at any point leaves the same hole or a smaller one. Used by the log's single writer. */
 final class RepairWriter {
     private final LogState log;
     private final LogWriter writer;
@@ -20,9 +20,9 @@ final class RepairWriter {
     private final long nowMs;
 
     /**
-     * A forced segment whose files end in {@code suffix} fills a hole between segments, except for the {@code rest}.
+     * An fsynced segment, with file names that end in {@code suffix}, that fills a hole between segments except for the {@code rest}.
      *
-     * @param producers as they are behind the segment
+     * @param producers the producer state at the segment's end
      * @param outdatesIndexes whether the later segments were indexed without its transactions
      */
     record Refill(
@@ -40,14 +40,14 @@ final class RepairWriter {
         this.nowMs = nowMs;
     }
 
-    /** The segment has these holes, and no others. */
+    /** Replaces the segment's known holes by these. Returns false if the segment or its holes have changed since the check. */
     boolean noteHoles(SegmentView checked, List<DamagedBytes> holes) throws IOException {
         Segment segment = log.segments.get(log.segments.floorIndex(checked.baseOffset()));
         if (segment != checked.segment() || !segment.holes().equals(checked.holes())) {
             return false;
         }
         if (segment == log.segments.active()) {
-            // Recovery cuts the last segment at its first damage, and new records must not lie behind that.
+            // Recovery truncates the last segment at its first damage, so new records need a new segment.
             new LogRetention(log, writer).tryRoll(nowMs);
         }
         log.sealed.replace(segment.holes(), holes, log.segments);
@@ -65,14 +65,14 @@ final class RepairWriter {
         return segment != log.segments.active();
     }
 
-    /** Makes the leader epochs those that the batches carry. */
+    /** Corrects the log's leader epochs to match its batches. */
     boolean correctEpochs(EpochRuns ofBatches) throws IOException {
         log.writeEpochs(ofBatches.correct(log.epochs()));
         log.publish();
         return true;
     }
 
-    /** Forced indexes whose files end in {@code suffix} replace those of a sealed segment. Readers of older views find it gone, and read again. */
+    /** Renames fsynced indexes with this suffix over those of a sealed segment. Readers of older views find it gone, and retry. */
     boolean reindex(Segment segment, String suffix) throws IOException {
         long base = segment.baseOffset();
         int index = log.segments.floorIndex(base);
@@ -93,7 +93,7 @@ final class RepairWriter {
         return true;
     }
 
-    /** Writes another replica's batches into a hole. Nobody reads these bytes until a check has found them intact. */
+    /** Writes another replica's batches into a hole. No reader gets these bytes until a check has found them intact. */
     boolean patch(DamagedBytes hole, int position, ByteBuffer batches) throws IOException {
         Segment segment = log.segments.get(log.segments.floorIndex(hole.segment()));
         if (!segment.holes().contains(hole)) {
@@ -108,7 +108,7 @@ final class RepairWriter {
         return true;
     }
 
-    /** Gives the batch at this position its leader epoch back. */
+    /** Overwrites the damaged leader epoch of the batch at this position. */
     boolean restoreEpoch(Segment segment, int position, int epoch) throws IOException {
         if (segment != log.segments.get(log.segments.floorIndex(segment.baseOffset()))) {
             return false;
@@ -127,7 +127,7 @@ final class RepairWriter {
         }
     }
 
-    /** The next opening then reads these segments. */
+    /** Deletes the offset indexes and snapshots from this offset on, so that the next opening reindexes those segments. */
     private void deleteIndexesFrom(long offset) throws IOException {
         log.replay.deleteSnapshotsAfter(offset);
         for (int index = log.segments.floorIndex(offset); index < log.segments.size(); index++) {
@@ -164,24 +164,24 @@ final class RepairWriter {
         log.flush.namesChanged();
         if (refill.outdatesIndexes()) {
             disk.syncDirectory(log.directory);
-            // No reader may see the new records beside the old transaction indexes.
+            // Fail the log: no reader may see the new records with the old transaction indexes.
             throw new StorageException(log.directory + ": a repair has brought transactions back;"
                     + " opening the log again to index those from offset "
                     + refill.hole().to());
         }
         if (refill.rest().isEmpty() && !log.replay.hasSnapshot(refill.hole().to())) {
-            // They were rebuilt without the hole's batches.
+            // The producer state was rebuilt without the hole's batches.
             log.producers = log.replay.load(log.segments, log.endOffset);
         }
         log.publish();
         if (!refill.rest().isEmpty()) {
-            // Without it, the repair of the rest would read all new segments again.
+            // Without this snapshot, the repair of the rest would read all new segments again.
             log.replay.writeSnapshot(refill.producers(), refill.rest().get(0).from());
         }
         return true;
     }
 
-    /** The records get their name last: without their transaction index, aborted ones would pass for committed. */
+    /** Renames the log file last: without its transaction index, aborted records would look committed. */
     private void rename(long base, String suffix) throws IOException {
         for (String kind : SegmentFiles.OF_COMPACTION) {
             if (kind.equals(SegmentFiles.LOG)) {

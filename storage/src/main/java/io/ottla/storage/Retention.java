@@ -4,16 +4,14 @@ import io.ottla.storage.config.LogConfig;
 import java.io.IOException;
 import java.util.List;
 
-/** Decides how many of the oldest segments may go. */
+/** Decides how many of a log's oldest segments have expired. */
 final class Retention {
     private Retention() {}
 
     /**
      * A segment as retention sees it.
      *
-     * @param bytes its size
-     * @param nextOffset the first offset behind it
-     * @param age asked only if it decides, because it may read the disk
+     * @param age called only if the age decides, because it may read the disk
      */
     record Candidate(long bytes, long nextOffset, Age age) {}
 

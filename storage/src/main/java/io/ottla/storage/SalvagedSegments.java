@@ -55,7 +55,7 @@ record SalvagedSegments(Disk disk, Path directory, List<SurveyedSegment> damaged
         for (SurveyedSegment part : damaged) {
             write(part);
             if (!disk.exists(file(part, ""))) {
-                // The swap would take the indexes of a missing file for those of the new one.
+                // SwapRecovery would take the old index of a missing log file for the new segment's.
                 disk.delete(SegmentFiles.path(directory, part.segment().baseOffset(), SegmentFiles.OFFSET_INDEX));
             }
         }

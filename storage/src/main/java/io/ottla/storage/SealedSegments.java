@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The holes and gaps of an open log. It keeps the {@link SegmentNotes} true, so that the next start tells a hole from a gap (safety rule
- * R11). Used by the log's single writer.
+ * The holes and gaps of an open log. It keeps the {@link SegmentNotes} up to date, so that the next start can distinguish a hole from a gap
+ * (safety rule R11). Used by the log's single writer.
  */
 final class SealedSegments {
     private static final Logger LOG = LoggerFactory.getLogger(SealedSegments.class);
@@ -36,10 +36,10 @@ final class SealedSegments {
 
     private List<Hole> holes = List.of();
 
-    /** What was noted of the segments at the holes, for a {@link LogSalvage}. */
+    /** The noted checksums of the transaction indexes of segments that touch a hole, for a {@link LogSalvage}. */
     private List<Covered> lost = List.of();
 
-    /** The sealed segments that the notes list; null if they must be written. */
+    /** The sealed segments that the stored notes list; null if the notes must be written. */
     private SegmentView @Nullable [] noted;
 
     SealedSegments(LogNotes notes, Path directory) {
@@ -80,7 +80,7 @@ final class SealedSegments {
         }
     }
 
-    /** A check or a repair has shown that the log has the holes {@code now} in the place of those {@code before}. */
+    /** Replaces the holes {@code before} by the holes {@code now} after a check or a repair, and writes the notes. */
     void replace(List<? extends Hole> before, List<? extends Hole> now, SegmentList segments) throws IOException {
         List<Hole> all = new ArrayList<>(holes);
         all.removeAll(before);
@@ -100,12 +100,11 @@ final class SealedSegments {
                 : holes.stream().filter(hole -> hole.to() > startOffset).toList();
     }
 
-    /** The log starts here now. */
     void forgetHolesBelow(long startOffset) {
         holes = holesFrom(startOffset);
     }
 
-    /** Comes before a truncation that leaves these holes, or none, behind the intact records. A crash within it then leaves them too. */
+    /** Call before a truncation. Durably notes the holes {@code left} after the intact records, so that they survive a crash in it. */
     void cutting(long intactEnd, List<Hole> left, SegmentList segments) throws IOException {
         boolean changed = holeEnds.removeIf(end -> end > intactEnd);
         left.forEach(hole -> holeEnds.add(hole.to()));
@@ -127,21 +126,21 @@ final class SealedSegments {
         holes = staying;
     }
 
-    /** The log is about to lose all segments. */
+    /** Forgets all holes and gaps, in the notes too. Call when the log loses all segments. */
     void forget() throws IOException {
         notes.forgetSegments();
         holeEnds.clear();
         forgetSegments();
     }
 
-    /** As {@link #forget}, but the notes stay until they are replaced. */
+    /** Forgets the holes and gaps in memory. The stored notes stay until they are replaced. */
     void forgetSegments() {
         noted = null;
         holes = List.of();
         gaps.clear();
     }
 
-    /** The next segment is about to begin at this offset, past the log's end. */
+    /** Notes a gap between the log end offset and a segment that is about to begin at this offset. */
     void allowGapBefore(long nextOffset, SegmentList segments) throws IOException {
         gaps.add(nextOffset);
         notes.setSegments(content(segments, 0).withGapsBehind(List.of(ending(segments.active(), nextOffset))));
@@ -152,21 +151,21 @@ final class SealedSegments {
         return new Whole(segment.baseOffset(), segment.size(), nextOffset);
     }
 
-    /** A segment was sealed. Later ones are noted by {@link #note}, because replacing a file makes the next append wait. */
+    /** After a roll, writes the notes if there are none. Later rolls wait for {@link #note}: replacing a file delays the next append. */
     void rolled(SegmentList segments) throws IOException {
         if (noted == null) {
             write(segments, 0);
         }
     }
 
-    /** Writes the notes if the sealed segments have changed, or something else has deleted the file. */
+    /** Writes the notes if the sealed segments have changed, or the file was deleted from outside. */
     void note(SegmentList segments) throws IOException {
         if (notes.isMissing() || (noted == null ? segments.size() > 1 : noted != segments.sealedViews())) {
             write(segments, 0);
         }
     }
 
-    /** As {@link #note}, with the aborted transactions of the active segment. */
+    /** Writes outdated notes on close, and includes the checksum of the active segment's transaction index. */
     void noteAtClose(SegmentList segments, boolean written) throws IOException {
         if (written && segments.active().aborted().count() > 0) {
             write(segments, 0);
@@ -175,13 +174,13 @@ final class SealedSegments {
         }
     }
 
-    /** So many of the oldest segments are about to be deleted on purpose. */
+    /** Call before the oldest {@code count} segments are deleted, so that the next start does not take them for a hole. */
     void deleting(int count, SegmentList segments) throws IOException {
         forgetHolesBelow(segments.get(count).baseOffset());
         write(segments, count);
     }
 
-    /** Outdated notes would show holes. So they go on a full disk, unless the log has a hole or copied gaps (safety rule R13). */
+    /** Stale notes would show false holes, so a full disk deletes them, unless the log has a hole or copied gaps (safety rule R13). */
     private void write(SegmentList segments, int first) throws IOException {
         try {
             notes.setSegments(content(segments, first));

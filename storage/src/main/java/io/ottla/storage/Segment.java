@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * single writer; readers see it through a {@link SegmentView}.
  */
 final class Segment {
-    /** Entry of the directory listing for a file that does not exist. */
+    /** The size that stands for a missing file. */
     static final long ABSENT = -1;
 
     private final long baseOffset;
@@ -38,7 +38,7 @@ final class Segment {
     private volatile long createdMs;
     private volatile long writtenMs;
 
-    /** When its first record was written; -1 for a segment that was opened, until {@link #begunMs} has looked. */
+    /** When the first record was written. For a segment found on disk it is -1 until {@link #begunMs} has estimated it. */
     private volatile long begunMs = -1;
 
     private int size;
@@ -48,10 +48,7 @@ final class Segment {
     private long firstTimestampMs = -1;
     private long lastIndexedTimestampMs = -1;
 
-    /**
-     * A segment of these files. {@code suffix} is what their names end in besides their kind; {@code fileBytes} holds the sizes of those that exist, by
-     * their kind.
-     */
+    /** {@code suffix} follows the extension in each file name. {@code fileBytes} maps the extensions of the existing files to sizes. */
     Segment(
             FileHandles handles,
             Path directory,
@@ -79,7 +76,7 @@ final class Segment {
         this.size = Math.toIntExact(fileBytes.getOrDefault(SegmentFiles.LOG, 0L));
     }
 
-    /** The segment whose files are in this directory. */
+    /** Loads the segment with this base offset from the files in the directory. */
     static Segment found(LogContext context, Path directory, long baseOffset, long writtenMs) throws IOException {
         Map<String, Long> bytes = new HashMap<>();
         for (DirectoryEntry entry : context.disk().list(directory)) {
@@ -92,12 +89,11 @@ final class Segment {
         return new Segment(context.handles(), directory, baseOffset, "", bytes, writtenMs);
     }
 
-    /** Makes the file of a new, empty segment. */
     static Segment create(FileHandles handles, Path directory, long baseOffset, long nowMs) throws IOException {
         return create(handles, directory, baseOffset, "", nowMs);
     }
 
-    /** As {@link #create}, of a segment that a compaction writes beside the log. */
+    /** Creates an empty segment for a compaction, outside the log, with this suffix on its file names. */
     static Segment createBeside(FileHandles handles, Path directory, long baseOffset, String suffix, long createdMs)
             throws IOException {
         return create(handles, directory, baseOffset, suffix, createdMs);
@@ -116,7 +112,7 @@ final class Segment {
         return baseOffset;
     }
 
-    /** When it was written first; of a segment that was found, when it was written last. Any thread. */
+    /** The time of the first write, or of the last write for a segment that was found on disk. Any thread. */
     long createdMs() {
         return createdMs;
     }
@@ -146,7 +142,6 @@ final class Segment {
         return aborted;
     }
 
-    /** What of the log file is likely in memory. */
     PageCacheEstimate pageCache() {
         return pageCache;
     }
@@ -160,20 +155,20 @@ final class Segment {
         return holes;
     }
 
-    /** Takes its own from the holes of its log. */
+    /** Keeps those of the log's holes that lie in this segment's file. */
     void takeHoles(List<Hole> ofLog) {
         holes = DamagedBytes.in(ofLog).stream()
                 .filter(hole -> hole.segment() == baseOffset)
                 .toList();
     }
 
-    /** Cuts what follows the last whole batch of a shortened file, whose records end at this offset. */
+    /** Truncates a shortened file after its last whole batch. The file's records end at this offset. */
     void cutPartialBatch(long endOffset) throws IOException {
         truncateTo(view().tail().position(), endOffset);
         flushIndexes();
     }
 
-    /** Writes batches at the end, in one go; on failure the file may be longer than {@link #size}, see {@link #cutTo}. */
+    /** Writes batches at the end with one call. After a failure the file may be longer than {@link #size}; see {@link #cutTo}. */
     void write(ByteBuffer batches) throws IOException {
         if (batches.remaining() > Integer.MAX_VALUE - size) {
             // Appends roll before this. Compaction can get here, because recompressed records may grow.
@@ -190,8 +185,8 @@ final class Segment {
     }
 
     /**
-     * When the first record of a segment that has one was written. A file tells only its last write, so after a restart the first batch's
-     * timestamp stands in, if it lies between {@code leastMs} and that write. Any thread.
+     * When the first record of a non-empty segment was written. A file has only the time of its last write. So after a restart this is the
+     * first batch's timestamp, limited to the range from {@code leastMs} to that write. Any thread.
      */
     long begunMs(long leastMs) throws IOException {
         if (begunMs < 0) {
@@ -201,7 +196,7 @@ final class Segment {
         return begunMs;
     }
 
-    /** Takes written batches in: they count from now on. */
+    /** Adds batches that {@link #write} has written to the segment's size and indexes. */
     void written(ByteBuffer batches, int indexIntervalBytes, long nowMs) {
         if (size == 0) {
             createdMs = nowMs;
@@ -221,7 +216,7 @@ final class Segment {
         }
     }
 
-    /** Takes one batch in that stands at the position {@link #size}. */
+    /** Adds the batch at position {@link #size} to the segment's size and indexes. */
     void note(long lastOffset, long maxTimestamp, int batchBytes, int indexIntervalBytes) {
         if (size == 0) {
             firstTimestampMs = maxTimestamp;
@@ -238,7 +233,7 @@ final class Segment {
         hints.add(lastOffset + 1, size);
     }
 
-    /** Whether so many bytes up to this offset need another segment; {@code maxTimestamp} is theirs. */
+    /** Whether an append with this size, last offset and largest timestamp needs a new segment. */
     boolean mustRollBefore(int bytes, long lastOffset, long maxTimestamp, LogConfig config, long nowMs)
             throws IOException {
         return size > 0
@@ -248,7 +243,7 @@ final class Segment {
                         || isOlderThanSegmentMs(maxTimestamp, config, nowMs));
     }
 
-    /** Whether the segment has reached the age at which it is rolled, against the newest record's timestamp where there is one, else against the clock. */
+    /** Whether the segment is old enough to roll: by record timestamps if there are any, and otherwise by the clock. */
     boolean isOlderThanSegmentMs(long newestTimestamp, LogConfig config, long nowMs) throws IOException {
         long first = firstTimestampMs();
         long age = first >= 0 && newestTimestamp >= 0 ? newestTimestamp - first : nowMs - createdMs;
@@ -263,14 +258,14 @@ final class Segment {
         }
     }
 
-    /** Writes all index entries, the largest timestamp among them: the segment will not be appended to again soon. */
+    /** Writes all pending index entries and one for the largest timestamp. Call when no append is expected soon. */
     void flushIndexes() throws IOException {
         appendTimeEntry();
         offsets.flush();
         times.flush();
     }
 
-    /** Cuts the log file; what is above counts no more. The indexes are not touched. */
+    /** Truncates the log file to this size, and leaves the indexes as they are. */
     void cutTo(int bytes) throws IOException {
         OpenFile open = log.acquireToWrite();
         try {
@@ -281,10 +276,10 @@ final class Segment {
         size = bytes;
     }
 
-    /** Cuts everything from a position on, where the batch of this offset starts. Views from before must not be trusted any more. */
+    /** Truncates the log file and the indexes at this position, where the batch of this offset starts. Older views become invalid. */
     void truncateTo(int position, long offset) throws IOException {
         cutTo(position);
-        // Positions noted by appends that are gone would mislead; the old views keep the old ones.
+        // The hints may point into the removed bytes. Older views keep the old hints.
         hints = new PositionHints();
         holes = holes.stream().filter(hole -> hole.to() <= offset).toList();
         offsets.truncateToValuesBelow(position);
@@ -303,7 +298,7 @@ final class Segment {
         return max.timestampMs() >= 0 ? max.timestampMs() : writtenMs;
     }
 
-    /** Forgets the content: it will be read and noted anew. The log file is not touched. */
+    /** Clears the size and the indexes, so that the segment can be reindexed. The log file is not touched. */
     void resetToEmpty() throws IOException {
         offsets.clear();
         times.clear();
@@ -314,10 +309,7 @@ final class Segment {
         lastIndexedTimestampMs = -1;
     }
 
-    /**
-     * Reads what an append needs to know: the next offset and the largest timestamp. Empty when the file's tail is damaged, so that recovery is
-     * needed.
-     */
+    /** Reads the largest timestamp, and returns the next offset. Empty if the file's tail is damaged, so that recovery is needed. */
     Optional<Long> readTail() throws IOException {
         SegmentView view = view();
         TimestampAndOffset found = LargestTimestamp.of(view, false);
@@ -339,7 +331,7 @@ final class Segment {
         }
     }
 
-    /** Adds to the names of all files, the log last; readers go on. */
+    /** Adds a suffix to the names of all files, the log file last. Readers are not affected. */
     void moveAside(String suffix) throws IOException {
         offsets.moveAside(suffix);
         times.moveAside(suffix);
@@ -355,7 +347,7 @@ final class Segment {
         }
     }
 
-    /** Refuses new readers; who reads now can finish. */
+    /** Refuses new readers. Current readers can finish. */
     void markGone() {
         log.markGone();
         offsets.markGone();
@@ -363,7 +355,7 @@ final class Segment {
         aborted.markGone();
     }
 
-    /** Closes the files that nobody uses. */
+    /** Closes each file as soon as it is unused. */
     void evict() {
         log.evict();
         offsets.evict();
@@ -404,7 +396,7 @@ final class Segment {
         }
     }
 
-    /** The same for a segment whenever it is asked, different between segments and logs, so that they do not all roll at once. */
+    /** A jitter that is constant for one segment and differs between segments, so that logs do not all roll at once. */
     private long jitterMs(LogConfig config) {
         long bound = Math.min(config.segmentJitterMs(), config.longestSegmentMs());
         return bound <= 0 ? 0 : Math.floorMod(log.path().hashCode() * 0x9E3779B97F4A7C15L, bound);

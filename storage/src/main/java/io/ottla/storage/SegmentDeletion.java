@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes the files of segments out of sight at once, by renaming, and hands out their deletion for later. */
+/** Renames the files of segments to {@code *.deleted} at once, and returns a {@link Deletion} that deletes them later. */
 final class SegmentDeletion {
     private SegmentDeletion() {}
 

@@ -50,7 +50,7 @@ public final class SegmentExport implements AutoCloseable {
             throw absent;
         }
         if (file.isGone() || !file.path().equals(path) || view.isOutdated()) {
-            // Another file may have got the name.
+            // The path may now name another file.
             channel.close();
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ public final class SegmentExport implements AutoCloseable {
     }
 
     /**
-     * Checks every batch, and groups the batches into ranges of at most so many bytes, or of one larger batch.
+     * Checks every batch, and groups the batches into ranges of at most {@code rangeBytes}, or of one larger batch.
      *
      * @throws StorageException if a batch is damaged or missing
      */
@@ -92,7 +92,7 @@ public final class SegmentExport implements AutoCloseable {
         return ranges;
     }
 
-    /** These bytes of the file. */
+    /** A stream of this byte range of the file. */
     public InputStream bytes(long position, long length) {
         return new InputStream() {
             private long at = position;
@@ -118,7 +118,7 @@ public final class SegmentExport implements AutoCloseable {
         return replay.snapshotAt(view, nextOffset);
     }
 
-    /** Whether the log has been cut since, so that what was read counts no more. */
+    /** Whether the log was truncated since, so that the bytes read must be discarded. */
     public boolean isOutdated() {
         return view.isOutdated();
     }

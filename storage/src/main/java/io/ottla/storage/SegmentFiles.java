@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Names of the files of a segment: 20 digits of its base offset and a suffix that tells the kind. */
+/** Names of the files of a segment: 20 digits of its base offset and an extension for the kind of file. */
 public final class SegmentFiles {
     public static final String LOG = ".log";
     public static final String OFFSET_INDEX = ".index";
@@ -20,14 +20,14 @@ public final class SegmentFiles {
     static final String DELETED = ".deleted";
     /** Appended to the transaction index of a missing segment. It is the only proof of the aborts in that hole. */
     static final String LOST = ".lost";
-    /** Everything that belongs to one segment, the log first: without it the rest is nothing. */
+    /** All files of one segment. The log file comes first, because the segment does not exist without it. */
     static final List<String> ALL_KINDS = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, SNAPSHOT);
 
     /** Appended to a file that a compaction is writing. */
     static final String CLEANED = ".cleaned";
-    /** Appended to a file that a compaction has written, while it takes its place. */
+    /** Appended to a finished file of a compaction while it replaces the old segments. */
     static final String SWAP = ".swap";
-    /** What a compaction writes anew, in the order in which the files change their names: a segment whose log has its name is whole. */
+    /** The files that a compaction writes, in the order of their renaming. Once the log file has its new name, all files have. */
     static final List<String> OF_COMPACTION = List.of(OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, LOG);
 
     private static final int DIGITS = 20;
@@ -72,7 +72,7 @@ public final class SegmentFiles {
         }
     }
 
-    /** Forces a segment's records and indexes, whose names end in this suffix. */
+    /** Fsyncs a segment's log file and indexes, whose names end in this suffix. */
     static void force(Disk disk, Path directory, long baseOffset, String suffix) throws IOException {
         for (String kind : OF_COMPACTION) {
             Path file = path(directory, baseOffset, kind + suffix);
@@ -84,7 +84,7 @@ public final class SegmentFiles {
         }
     }
 
-    /** The files of a log's folder, without the subfolders that people have put there. */
+    /** The files of a log's folder, without any subfolders that an operator has put there. */
     static List<DirectoryEntry> list(Disk disk, Path directory) throws IOException {
         return disk.list(directory).stream().filter(entry -> !entry.directory()).toList();
     }

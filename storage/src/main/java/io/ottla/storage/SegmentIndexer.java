@@ -15,19 +15,18 @@ final class SegmentIndexer {
     private final long epochsStoredTo;
     private LeaderEpochs epochs;
 
-    /** These epochs come from an intact checkpoint that was forced after the records below {@code epochsStoredTo}. */
+    /** {@code epochs} come from an intact checkpoint that was fsynced after the records below {@code epochsStoredTo}. */
     SegmentIndexer(LogConfig config, LeaderEpochs epochs, long epochsStoredTo) {
         this.config = config;
         this.epochs = epochs;
         this.epochsStoredTo = epochsStoredTo;
     }
 
-    /** The epochs of all segments so far. */
     LeaderEpochs epochs() {
         return epochs;
     }
 
-    /** Returns the offset behind the segment's last batch. The caller writes the indexes. */
+    /** Indexes the segment in memory, and returns the offset after its last batch. The caller writes the indexes. */
     long index(Segment segment, ProducerStates producers) throws IOException {
         SegmentView whole = segment.view();
         long endOffset = segment.baseOffset();
@@ -53,8 +52,8 @@ final class SegmentIndexer {
     }
 
     /**
-     * The checkpoint is written before the batch, so only a power failure or a wrong bit leaves an epoch that it lacks. An epoch that the
-     * next batch or a forced checkpoint contradicts is left out, and a later check writes the right one back.
+     * Adds the batch's epoch if it is new. The checkpoint is written before the batch, so a new epoch means a power failure or a flipped bit.
+     * An epoch that the next batch or an fsynced checkpoint contradicts is skipped, and a later check corrects the batch.
      */
     private void takeEpoch(BatchCursor cursor) throws IOException {
         int epoch = cursor.leaderEpoch();
@@ -67,7 +66,7 @@ final class SegmentIndexer {
         }
     }
 
-    /** Adds the epochs in a segment's headers, up to this offset or a batch above this epoch. Damage ends the search, and a check finds it. */
+    /** Adds the epochs of a segment's batches, up to this offset or a higher epoch. Stops at damage, which a later check finds. */
     static LeaderEpochs addEpochs(SegmentView segment, LeaderEpochs before, long offset, int highestEpoch)
             throws IOException {
         LeaderEpochs epochs = before;

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a partition's folder, sorted into segments; what earlier deletions left over is deleted. */
+/** Groups the files of a partition's folder into segments, and deletes the leftovers of interrupted work. */
 final class SegmentInventory {
     private static final String LOST_INDEX = SegmentFiles.TRANSACTION_INDEX + SegmentFiles.LOST;
 
@@ -55,14 +55,14 @@ final class SegmentInventory {
         return inventory;
     }
 
-    /** As {@link #read}, and changes nothing. */
+    /** Lists the files, and deletes or renames none. */
     static SegmentInventory list(LogContext context, Path directory) throws IOException {
         SegmentInventory inventory = new SegmentInventory(context, directory);
         SegmentFiles.list(context.disk(), directory).forEach(inventory::add);
         return inventory;
     }
 
-    /** Whether a new segment waits to take its place. */
+    /** Whether a {@code .swap} file of an interrupted compaction exists. */
     boolean hasSwap() {
         return hasSwap;
     }
@@ -89,7 +89,6 @@ final class SegmentInventory {
         }
     }
 
-    /** One object for each log file, in the order of their offsets. */
     List<Segment> segments() {
         List<Segment> segments = new ArrayList<>();
         bytesByKind.forEach((offset, bytes) -> {
@@ -101,7 +100,6 @@ final class SegmentInventory {
         return segments;
     }
 
-    /** The offsets that there are producer snapshots of, in order. */
     SortedSet<Long> snapshots() {
         return snapshots;
     }
@@ -140,7 +138,7 @@ final class SegmentInventory {
                 for (String kind : segment.getValue().keySet()) {
                     Path file = SegmentFiles.path(directory, segment.getKey(), kind);
                     if (kind.equals(SegmentFiles.TRANSACTION_INDEX)) {
-                        // Under its own name, a later segment with this base offset would believe it.
+                        // Without the rename, a later segment with this base offset would trust the index.
                         context.disk().rename(file, lostIndex(segment.getKey()));
                         lostIndexes.add(segment.getKey());
                     } else {

@@ -33,7 +33,7 @@ final class SegmentList {
         return segments.get(0).baseOffset();
     }
 
-    /** The first offset behind a segment. */
+    /** The first offset after a segment. */
     long nextOffset(int index, long logEndOffset) {
         return index + 1 == segments.size()
                 ? logEndOffset
@@ -51,7 +51,6 @@ final class SegmentList {
         segments.add(segment);
     }
 
-    /** Puts segments behind the one with this index. */
     void insertAfter(int index, List<Segment> more) {
         segments.addAll(index + 1, more);
         sealedViews = viewSealed();
@@ -84,7 +83,7 @@ final class SegmentList {
         sealedViews = viewSealed();
     }
 
-    /** Where these segments, sealed all of them, stand one after the other; -1 if they do not. */
+    /** The index at which these segments follow each other as sealed segments; -1 if they do not. */
     int indexOf(List<Segment> sought) {
         int index = segments.indexOf(sought.get(0));
         boolean found = index >= 0
@@ -102,7 +101,7 @@ final class SegmentList {
         return index;
     }
 
-    /** Makes the views of the sealed segments anew, after recovery has changed them. */
+    /** Recreates the views of the sealed segments after those segments have changed. */
     void refreshViews() {
         sealedViews = viewSealed();
     }

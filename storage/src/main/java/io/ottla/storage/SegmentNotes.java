@@ -42,12 +42,12 @@ record SegmentNotes(
     /** The transaction index of the segment with these offsets had this checksum; 0 if there was none. */
     record Covered(long baseOffset, long nextOffset, long checksum) {}
 
-    /** Notes that know only where the log starts. */
+    /** Notes with only the first segment's offset. */
     static SegmentNotes startingAt(long start) {
         return new SegmentNotes(start, Set.of(), Set.of(), List.of(), List.of(), List.of(), Set.of());
     }
 
-    /** 0 without a hole. */
+    /** The end offset of the last noted hole; 0 without a hole. */
     long lastHoleEnd() {
         return holeEnds.stream().reduce(0L, Math::max);
     }
@@ -65,14 +65,14 @@ record SegmentNotes(
                 .toList();
     }
 
-    /** For segments whose files are about to be replaced. */
+    /** Drops the noted sizes of segments whose files are about to be replaced. */
     SegmentNotes withoutSizesOf(Set<Long> baseOffsets) {
         Set<Whole> others = new HashSet<>(whole);
         others.removeIf(one -> baseOffsets.contains(one.baseOffset()));
         return new SegmentNotes(start, others, gaps, damaged, aborts, covered(), holeEnds);
     }
 
-    /** For a damaged file. By a wrong size a segment would be set aside, and by a wrong position overwritten. */
+    /** Drops the sizes and positions of damaged notes. A wrong size would set a segment aside, and a wrong position overwrite it. */
     SegmentNotes withoutBytes() {
         return new SegmentNotes(start, Set.of(), gaps, List.of(), aborts, lost, holeEnds);
     }
@@ -81,7 +81,7 @@ record SegmentNotes(
         return new SegmentNotes(start, whole, gaps, damaged, aborts, lost, all);
     }
 
-    /** Adds a gap behind each of these segments. */
+    /** Adds a gap after each of these segments. */
     SegmentNotes withGapsBehind(Collection<Whole> segments) {
         Set<Whole> allWhole = new HashSet<>(whole);
         allWhole.addAll(segments);
@@ -95,7 +95,7 @@ record SegmentNotes(
         return !gaps.isEmpty() || !damaged.isEmpty() || !lost.isEmpty() || !holeEnds.isEmpty();
     }
 
-    /** Reads the words of each line. The first one is "start". */
+    /** Parses lines that are split into words. The first line is the "start" line. */
     static SegmentNotes parse(List<String[]> lines) {
         Set<Whole> whole = new HashSet<>();
         Set<Long> gaps = new HashSet<>();

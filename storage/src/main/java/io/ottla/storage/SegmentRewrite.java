@@ -18,8 +18,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /**
- * Writes what compaction keeps of neighbouring segments into one new segment beside the log, forced to disk. Batches keep their offsets, producers,
- * epochs and codec; the last one of the segment always stays, if only as a header, so that a segment still ends where the next begins. One thread.
+ * Writes the records that compaction keeps from adjacent segments into one new, fsynced segment. Batches keep their offsets, producers,
+ * epochs and codec. The last batch stays at least as a header, so that the segment ends where the next begins. One thread.
  */
 final class SegmentRewrite {
     private final LogContext context;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Reads the batches of a sealed segment for a compaction, each checked before it is believed. One thread. */
+/** Reads the batches of a sealed segment for a compaction, and checks the offsets and the checksum of each. One thread. */
 final class SegmentScan {
     private final LogView view;
     private final IoThrottle pace;
@@ -21,15 +21,14 @@ final class SegmentScan {
         this.pace = pace;
     }
 
-    /** Takes the batches one after the other. */
     interface Visitor {
         /** Returns whether to go on. The batch's bytes are valid until it returns. */
         boolean visit(ByteBuffer bytes, RecordBatch batch, boolean isLast) throws IOException;
     }
 
     /**
-     * Visits the batches from the one that holds this offset on. Returns whether it came to the end. Throws {@link StorageException} at a damaged batch:
-     * to write it anew would give the damage a valid checksum.
+     * Visits the batches, starting with the one that holds this offset. Returns whether it reached the segment's end. Throws
+     * {@link StorageException} at a damaged batch, because a rewrite would give the damage a valid checksum.
      */
     boolean scan(SegmentView segment, long from, Visitor visitor) throws IOException {
         OpenFile file = segment.acquire();
@@ -64,7 +63,7 @@ final class SegmentScan {
         }
     }
 
-    /** The log may have taken the batch from a leader, which does not check its records (safety rule X2). */
+    /** A follower stores its leader's batches without validating their records, so they may be malformed (safety rule X2). */
     private static boolean visit(SegmentView segment, ByteBuffer bytes, boolean isLast, Visitor visitor)
             throws IOException {
         try {
@@ -74,7 +73,7 @@ final class SegmentScan {
             return visitor.visit(
                     bytes, MemoryRecords.readableRecords(bytes.duplicate()).firstBatch(), isLast);
         } catch (KafkaException refused) {
-            // Without the cause: a decompressor's IOException would count against the disk.
+            // The cause is left out: a decompressor's IOException would be taken for a disk failure.
             throw new StorageException(segment.segment().log().path() + ": cannot compact offset "
                     + BatchHeader.baseOffset(bytes, 0) + ": " + refused.getMessage());
         }

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An empty file beside a segment, which ties entries of the {@link WriteAheadLog} to it. Its name has a random id, and a limit after a
- * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A folder
- * that is deleted or made anew has no stamp, and gets no entry.
+ * truncation. The segment's bytes below the limit never change while the stamp exists, so its entries may be replayed at any time. A deleted
+ * or recreated folder lacks the stamp, so the replay skips its entries.
  *
  * <p>{@link #read}, {@link #isRemoved}, {@link #migrate} and {@link #forceSegment} are for any thread; the rest is for the log's single writer.
  */
@@ -40,7 +40,7 @@ final class SegmentStamp {
     private final Path folder;
     private final long baseOffset;
     private final FileHandle segment;
-    // Users cannot guess it, so no record passes for an entry.
+    // The id is random, so that no producer can write a record that looks like a valid entry.
     private final long id = Uuid.randomUuid().getLeastSignificantBits();
 
     private int limit = NO_LIMIT;
@@ -65,7 +65,7 @@ final class SegmentStamp {
         this.file = file(NO_LIMIT);
     }
 
-    /** It survives a power failure once its folder is forced. */
+    /** Creates the stamp's file, which survives a power failure once its folder is fsynced. */
     static SegmentStamp create(LogContext context, Path folder, Segment segment) throws IOException {
         SegmentStamp stamp = new SegmentStamp(context, folder, segment);
         stamp.disk.open(stamp.file, Disk.Mode.CREATE).close();
@@ -90,7 +90,7 @@ final class SegmentStamp {
                 name.group(3) == null ? NO_LIMIT : HexFormat.fromHexDigits(name.group(3))));
     }
 
-    /** Removes the stamp of a log that was abandoned. Its acknowledged records may be only in the write-ahead log until then. */
+    /** Fsyncs an abandoned log's segment, then deletes its stamp. Until then only the write-ahead log may have acknowledged records. */
     static void removeLeft(Disk disk, Path folder, Found left) throws IOException {
         forceIfThere(disk, left.segment());
         disk.delete(left.file());
@@ -109,17 +109,17 @@ final class SegmentStamp {
         return removed;
     }
 
-    /** Whether {@link #read} has found that something else deleted the file. */
+    /** Whether {@link #read} has found that the stamp's file was deleted from outside. */
     boolean isMissing() {
         return missing;
     }
 
-    /** Whether a truncation has limited it, so that it takes no more entries. */
+    /** Whether a truncation has limited the stamp, so that it accepts no more entries. */
     boolean isLimited() {
         return limit != NO_LIMIT;
     }
 
-    /** Comes before the segment is cut at this position. */
+    /** Call before the segment is truncated at this position. The replay then ignores the bytes from there on. */
     synchronized void limitTo(int position) throws IOException {
         if (position < limit) {
             renameTo(file(position));
@@ -127,7 +127,7 @@ final class SegmentStamp {
         }
     }
 
-    /** A replay reads both names, so the new one needs no fsync. */
+    /** Renames the stamp to its level 5 name. The replay reads both names, so the rename needs no fsync. */
     synchronized void migrate() throws IOException {
         if (!file.equals(file(limit)) && exists() && !segment.isGone()) {
             renameTo(file(limit));
@@ -139,7 +139,7 @@ final class SegmentStamp {
         file = name;
     }
 
-    /** The segment has been forced since the last entry. */
+    /** Deletes the stamp. The segment must have been fsynced since the last entry. */
     synchronized void remove() throws IOException {
         disk.delete(file);
         removed = true;
@@ -168,14 +168,14 @@ final class SegmentStamp {
         return !removed && !missing;
     }
 
-    /** Makes the entries so far needless. Throws {@link ForceFailedException} if the disk fails. */
+    /** Fsyncs the segment, so that its entries so far are no longer needed. Throws {@link ForceFailedException} if the disk fails. */
     void forceSegment() throws IOException {
         if (removed) {
             return;
         }
         Optional<OpenFile> open = segment.tryAcquire();
         if (open.isEmpty()) {
-            // An abandoned log gives up its handles, and keeps its files.
+            // An abandoned log has closed its handles, but its files still exist.
             forceIfThere(disk, SegmentFiles.path(folder, baseOffset, SegmentFiles.LOG));
             return;
         }

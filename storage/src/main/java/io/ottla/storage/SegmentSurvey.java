@@ -15,14 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the damage in one segment's file (safety rule R11): batches with a wrong checksum or with offsets that contradict their
- * neighbours, bytes that are no batch, and bytes that cannot be read. It changes nothing. A start, a check, a repair and a salvage all
- * judge bytes by it. One thread.
+ * Finds the damage in one segment's file (safety rule R11): batches with a wrong checksum or with offsets that contradict their neighbours,
+ * bytes that are no batch, and bytes that cannot be read. It changes nothing. Recovery, checks, repairs and salvage all use it. One thread.
  */
 final class SegmentSurvey {
     private static final Visitor NOBODY = batch -> {};
 
-    /** So far before an intact batch it looks for an earlier one. */
+    /** How far before an intact batch the survey searches for an earlier one. */
     private static final int SEARCH_BYTES = 2 << 20;
 
     private final SegmentView segment;
@@ -31,7 +30,7 @@ final class SegmentSurvey {
     private final IoThrottle pace;
     private Optional<IOException> readFailure = Optional.empty();
 
-    /** Takes the intact batches. */
+    /** Receives the intact batches. */
     interface Visitor {
         void visit(BatchCursor batch) throws IOException;
     }
@@ -39,7 +38,7 @@ final class SegmentSurvey {
     /** A position in the file, and the lowest offset that a batch there may have. */
     private record Place(int position, long offset) {}
 
-    /** {@code endOffset} is the offset behind the segment's last record. */
+    /** {@code endOffset} is the offset after the segment's last record. */
     SegmentSurvey(SegmentView segment, FileChannel channel, long endOffset, IoThrottle pace) {
         this.segment = segment;
         this.channel = channel;
@@ -47,7 +46,7 @@ final class SegmentSurvey {
         this.pace = pace;
     }
 
-    /** Shows the visitor the batches of one of the view's segments. Returns whether they are intact. */
+    /** Visits the batches of the view's segment with this index, and returns whether they are intact. */
     static boolean visitAll(LogView view, int index, IoThrottle pace, Visitor visitor) throws IOException {
         SegmentView segment = view.segment(index);
         OpenFile file = segment.acquire();
@@ -61,8 +60,8 @@ final class SegmentSurvey {
     }
 
     /**
-     * Reads the whole file. The visitor sees each intact batch once and in order. Throws only where the process is to blame, as for too
-     * many open files.
+     * Reads the whole file, and returns its holes. The visitor sees each intact batch once, in order. A read error counts as damage, unless
+     * the process has caused it, as with too many open files.
      */
     List<DamagedBytes> findHoles(Visitor visitor) throws IOException {
         List<DamagedBytes> holes = new ArrayList<>();
@@ -81,7 +80,6 @@ final class SegmentSurvey {
         return holes;
     }
 
-    /** The last read that has failed so far. */
     Optional<IOException> readFailure() {
         return readFailure;
     }
@@ -112,12 +110,12 @@ final class SegmentSurvey {
         return isEnd(walk(from, start + length, Math.min(length, BatchCursor.SCAN_WINDOW), NOBODY), start + length);
     }
 
-    /** What follows the last record is a partial batch of a shortened file. */
+    /** Also true after the segment's last offset: any further bytes are a partial batch of a shortened file. */
     private boolean isEnd(Place place, long limit) {
         return place.position() >= limit || place.offset() >= endOffset;
     }
 
-    /** Passes the intact batches that begin below the limit. */
+    /** Visits the intact batches that begin below the limit, and returns where it stopped. */
     private Place walk(Place from, long limit, int windowBytes, Visitor visitor) throws IOException {
         Place at = from;
         BatchCursor cursor = new BatchCursor(channel, from.position(), segment.size(), windowBytes);
@@ -133,7 +131,7 @@ final class SegmentSurvey {
         return at;
     }
 
-    /** An index cannot name an offset that lies further from the segment's first than the largest int. */
+    /** Advances the cursor and checks the batch. Its last offset must fit an index entry, as an int relative to the base offset. */
     private boolean isNextIntact(BatchCursor cursor, long leastOffset) throws IOException {
         return cursor.next()
                 && cursor.fits(leastOffset, endOffset)
@@ -141,7 +139,7 @@ final class SegmentSurvey {
                 && cursor.crcMatches();
     }
 
-    /** The first intact batch behind a damaged one, or the segment's end. */
+    /** The first intact batch after a damaged one, or the segment's end. */
     private Place findGoodAfter(Place bad) throws IOException {
         Optional<Place> good = Optional.empty();
         try {
@@ -185,8 +183,8 @@ final class SegmentSurvey {
     }
 
     /**
-     * The index names only some batches. An earlier one counts if intact batches lead from it exactly to the known one: a record may
-     * hold bytes that look like a batch.
+     * Searches the bytes before an intact batch for an earlier one, because the index is sparse. A record may hold bytes that look like a
+     * batch, so a candidate counts only if intact batches lead from it exactly to the known one.
      */
     private Place searchBefore(Place good, Place bad) throws IOException {
         int first = Math.max(bad.position() + 1, good.position() - SEARCH_BYTES);

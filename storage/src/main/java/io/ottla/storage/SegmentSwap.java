@@ -13,12 +13,12 @@ import java.util.Optional;
  * Puts a compacted segment in the place of others. Used by the log's single writer.
  *
  * <pre>
- *   X.index.cleaned -> X.index.swap ... X.log.cleaned -> X.log.swap     from here on the new segment counts
- *   X.index -> X.index.1.deleted    ... X.log -> X.log.1.deleted        readers go on in these
+ *   X.index.cleaned -> X.index.swap ... X.log.cleaned -> X.log.swap     the commit point
+ *   X.index -> X.index.1.deleted    ... X.log -> X.log.1.deleted        older views still read these
  *   X.index.swap -> X.index         ... X.log.swap -> X.log             done; a new view is published
  * </pre>
  *
- * A crash before the first {@code .log.swap} discards the work, one after it finishes it: see {@link SwapRecovery}.
+ * After a crash, {@link SwapRecovery} finishes the swap if the {@code .log.swap} file exists, and otherwise discards it.
  */
 final class SegmentSwap {
     private final LogState log;
@@ -27,7 +27,7 @@ final class SegmentSwap {
         this.log = log;
     }
 
-    /** Returns the deletion of the old files; empty, and nothing done, where the log is not what it was when the compaction began. */
+    /** Returns the deletion of the old files. Returns empty, and changes nothing, if the log has changed since the compaction began. */
     Optional<Deletion> replace(CompactedSegment compacted) throws IOException {
         LogCompaction compaction = compacted.compaction();
         List<Segment> replaced = compacted.replaced();
@@ -65,7 +65,7 @@ final class SegmentSwap {
                 () -> delete(replaced)));
     }
 
-    /** Has the new segment count from now on; false, and nothing done, where the disk is full. */
+    /** Commits the swap by renaming the new files to {@code .swap}. On a full disk, discards them and returns false. */
     private boolean begin(CompactedSegment compacted) throws IOException {
         String written = compacted.compaction().suffix();
         requireWhole(compacted, written);
@@ -73,7 +73,7 @@ final class SegmentSwap {
             rename(compacted, written, SegmentFiles.SWAP);
             return true;
         } catch (IOException failure) {
-            // The log's own file is renamed last: as long as it is not, nothing counts.
+            // The log file is renamed last, so the swap is not committed yet.
             DiskErrors.throwUnlessOutOfSpace(failure);
             compacted.compaction().diskIsFull();
             CompactedSegment.delete(log.context.disk(), log.directory, compacted.baseOffset(), SegmentFiles.SWAP);
@@ -82,7 +82,7 @@ final class SegmentSwap {
         }
     }
 
-    /** The segments that it stands for are given up only for a file that is there and has its size. */
+    /** Checks that the new log file exists and has its expected size, before the old segments are given up. */
     private void requireWhole(CompactedSegment compacted, String suffix) throws IOException {
         Path file = SegmentFiles.path(log.directory, compacted.baseOffset(), SegmentFiles.LOG + suffix);
         try (FileChannel channel = log.context.disk().open(file, Disk.Mode.READ)) {

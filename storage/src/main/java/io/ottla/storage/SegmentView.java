@@ -27,8 +27,7 @@ final class SegmentView {
     private final IndexEntries times;
     private final int abortedCount;
     private final List<DamagedBytes> holes;
-    // Unknown for a segment that was sealed when the log was opened, until somebody asks; the same whoever finds it
-    // out.
+    // Computed on first use for a segment that was sealed at the opening. Racing threads compute the same value.
     private volatile @Nullable TimestampAndOffset max;
 
     SegmentView(
@@ -62,12 +61,11 @@ final class SegmentView {
         return size;
     }
 
-    /** The holes within the file, in order. */
     List<DamagedBytes> holes() {
         return holes;
     }
 
-    /** Where the first damaged bytes at or behind this position begin; the segment's size if there are none. */
+    /** Where the first damaged bytes at or after this position begin; the segment's size if there are none. */
     int intactUpTo(int position) {
         for (int index = 0; index < holes.size(); index++) {
             int start = holes.get(index).start();
@@ -78,7 +76,7 @@ final class SegmentView {
         return size;
     }
 
-    /** The position of the first batch behind this one that the index names; the segment's size if there is none. */
+    /** The position of the first batch after this one that the index names; the segment's size if there is none. */
     int indexedAfter(int position) throws IOException {
         return segment.offsets()
                 .ceilingByValue(offsets, position + 1)
@@ -87,7 +85,7 @@ final class SegmentView {
                 .orElse(size);
     }
 
-    /** The same segment cut to fewer bytes, for readers during a truncation. */
+    /** A view of only the first {@code bytes} of the segment, for readers during a truncation. */
     SegmentView cutTo(int bytes) {
         return new SegmentView(segment, hints, bytes, offsets, times, abortedCount, max, holes);
     }
@@ -97,7 +95,7 @@ final class SegmentView {
         return segment.log().tryAcquire().orElseThrow(() -> new SegmentGoneException(baseOffset()));
     }
 
-    /** Whether looking this offset up may wait for the disk. Without a hint it takes the records up to {@code endOffset} to be equal. */
+    /** Estimates whether a lookup of this offset may wait for the disk. Without a position hint it assumes records of equal size. */
     boolean isCold(long offset, long endOffset) {
         PageCacheEstimate cache = segment.pageCache();
         long about = (long) ((double) size * (offset - baseOffset()) / (endOffset - baseOffset()));
@@ -114,7 +112,7 @@ final class SegmentView {
         if (hint != PositionHints.NONE && hint <= size) {
             return hint;
         }
-        // The walk begins before the wanted batch, so that another one tells where that must begin.
+        // Start one batch early, so that the previous batch confirms the base offset of the wanted one.
         BatchCursor cursor = cursorNear(channel, offset - 1, LookupBuffer.get());
         long expected = baseOffset();
         boolean fell = false;
@@ -129,7 +127,7 @@ final class SegmentView {
         if (found < size && cursor.baseOffset() <= offset) {
             refuseIf(cursor.baseOffset() < expected, offset);
         } else {
-            // No batch has the offset. That is a gap of a compaction only if its neighbours are right.
+            // No batch has the offset. That is a compaction gap only if the batches around it are intact.
             refuseIf(
                     fell
                             || (passed >= 0 && cursor.intactAt(passed).isEmpty())
@@ -146,7 +144,7 @@ final class SegmentView {
         }
     }
 
-    /** An offset above those of all batches that start before this position; where the index does not tell, the largest long. */
+    /** An offset above all batches that start before this position; {@code Long.MAX_VALUE} if the index gives no bound. */
     long boundAbove(long position) throws IOException {
         Optional<IndexEntry> entry = position >= size || !holes.isEmpty()
                 ? Optional.empty()
@@ -167,12 +165,12 @@ final class SegmentView {
         }
     }
 
-    /** A cursor before a batch at or before the one that holds this offset. */
+    /** A cursor that starts at or before the batch that holds this offset. */
     BatchCursor cursorNear(FileChannel channel, long offset) throws IOException {
         return cursorNear(channel, offset, ByteBuffer.allocate(BatchCursor.LOOKUP_WINDOW));
     }
 
-    /** The cursor passes over the holes. */
+    /** The cursor skips the segment's holes. */
     private BatchCursor cursorNear(FileChannel channel, long offset, ByteBuffer window) throws IOException {
         Optional<IndexEntry> entry = segment.offsets().floor(offsets, offset - baseOffset());
         for (int index = holes.size() - 1; index >= 0 && entry.isPresent(); index--) {
@@ -228,7 +226,6 @@ final class SegmentView {
         }
     }
 
-    /** The largest timestamp in the segment. */
     TimestampAndOffset maxTimestamp() throws IOException {
         TimestampAndOffset known = max;
         if (known == null) {
@@ -238,7 +235,6 @@ final class SegmentView {
         return known;
     }
 
-    /** The last entry of the time index. */
     TimestampAndOffset lastIndexedTimestamp() throws IOException {
         return segment.times()
                 .last(times)
@@ -276,7 +272,7 @@ final class SegmentView {
 
     /** An offset before which no record of this segment has a timestamp at or past this one. */
     long startOfTimestampSearch(FileChannel channel, long timestampMs) throws IOException {
-        // Entries hold the maximum up to an offset: below the last entry that is smaller, everything is too early.
+        // An entry holds the largest timestamp up to its offset, so the search starts after the last smaller entry.
         Optional<TimestampAndOffset> indexed = segment.times()
                 .floor(times, timestampMs - 1)
                 .map(entry -> new TimestampAndOffset(entry.key(), baseOffset() + entry.value()));

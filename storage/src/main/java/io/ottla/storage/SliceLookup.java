@@ -12,7 +12,7 @@ final class SliceLookup {
         this.view = view;
     }
 
-    /** As {@link LogView#read}, for an offset that the local log has. */
+    /** Implements {@link LogView#read} for an offset in the local log. */
     ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
         int last = view.segmentCount() - 1;
         try {
@@ -27,7 +27,7 @@ final class SliceLookup {
                 if (!slice.isEmpty() || index == last || slice.position() < segment.size()) {
                     return new ReadResult.Read(slice);
                 }
-                // The segment's last records have been compacted away: the next one goes on.
+                // The segment's last records were compacted away, so the read continues in the next segment.
                 index++;
             }
             SegmentView active = view.segment(last);
@@ -42,7 +42,7 @@ final class SliceLookup {
         }
     }
 
-    /** The records of a local segment are checked on the way, so that no reader gets damaged ones. */
+    /** Reads the slice into the page cache. Checks the batches of a local segment on the way, so that no reader gets damaged ones. */
     void readAhead(LogSlice slice, long offset) {
         if (slice.isEmpty() || offset < view.localStartOffset()) {
             slice.readAhead();
@@ -89,7 +89,7 @@ final class SliceLookup {
                 : segment.positionOf(file.channel(), maxOffsetExclusive);
     }
 
-    /** A slice too short for its first batch is of no use: it gets longer where one batch is due, else empty. */
+    /** The length of a slice that may end within its first batch: that batch's size with {@code minOneBatch}, and otherwise 0. */
     private static int wholeFirstBatch(
             SegmentView segment, OpenFile file, int start, int end, int length, boolean minOneBatch)
             throws IOException {

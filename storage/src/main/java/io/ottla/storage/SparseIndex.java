@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Entries of rising keys, in a file of fixed-width entries searched with positional reads: no memory map, no memory while unused.
+ * An offset or time index: a file of fixed-width entries with rising keys. Positional reads need no memory map, and no idle memory.
  *
  * <pre>
  * .index:     relative offset (4) | position in the log (4)        key: relative offset of the batch's last record
  * .timeindex: timestamp (8)       | relative offset (4)            key: largest timestamp so far
  * </pre>
  *
- * New entries wait in memory and are written in groups; a crash loses them, and recovery makes them again. Writers: one thread. Readers: any, each
- * with the {@link IndexEntries} of its view; empty where the file is gone.
+ * New entries wait in memory and are written in groups; recovery rebuilds those that a crash loses. One thread writes. Any thread reads, with
+ * the {@link IndexEntries} of its view. A lookup in a deleted file returns empty.
  */
 final class SparseIndex {
     private static final int GROUP = 128;
-    /** Ranges of at most so many entries are read at once. They fit the {@link LookupBuffer}. */
+    /** Ranges of at most this many entries are read at once. They fit the {@link LookupBuffer}. */
     private static final int BLOCK = 256;
 
     private final Disk disk;
@@ -91,7 +91,7 @@ final class SparseIndex {
         return entries.pending() >= GROUP;
     }
 
-    /** Writes what waits in memory; the file exists afterwards. */
+    /** Writes the pending entries, and creates the file if it is missing. Does not fsync. */
     void flush() throws IOException {
         if (!fileExists) {
             disk.open(file.path(), Disk.Mode.CREATE).close();
@@ -120,7 +120,7 @@ final class SparseIndex {
             pending--;
         }
         if (pending > 0) {
-            // Arrays of its own: readers of older views still look at the slots that are written next.
+            // Copy the arrays: readers of older views still use the slots that are written next.
             entries = new IndexEntries(
                     entries.inFile(),
                     Arrays.copyOf(entries.keys(), pending),
@@ -178,7 +178,6 @@ final class SparseIndex {
         }
     }
 
-    /** Leaves only the first so many entries. */
     private void truncateTo(int count) throws IOException {
         if (!fileExists) {
             entries = IndexEntries.inFile(0);
@@ -225,7 +224,7 @@ final class SparseIndex {
         });
     }
 
-    /** Leaves no entry; the file exists afterwards. */
+    /** Removes all entries, and creates the file if it is missing. */
     void clear() throws IOException {
         entries = IndexEntries.inFile(0);
         flush();

@@ -45,12 +45,12 @@ final class SparseIndexCheck implements SegmentSurvey.Visitor {
         }
     }
 
-    /** After the last batch. */
+    /** Call after the last batch. */
     boolean areOffsetsWrong() {
         return offsetsWrong || !offsets.isEmpty() || lastKey > lastRelativeOffset;
     }
 
-    /** After the last batch. Only a sealed segment's index must end with its largest timestamp. */
+    /** Call after the last batch. Only a sealed segment's index must end with its largest timestamp. */
     boolean areTimesWrong(boolean sealed) throws IOException {
         return timesWrong
                 || !times.isEmpty()

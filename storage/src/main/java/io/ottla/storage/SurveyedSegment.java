@@ -6,16 +6,16 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A segment of a {@link LogSalvage}, and its holes. Offsets that are missing behind its last batch are a hole of no bytes.
+ * A segment of a {@link LogSalvage}, and its holes. Offsets that are missing after its last batch are a hole of zero bytes.
  *
- * @param endOffset where the next segment begins; the largest long for the last one
+ * @param endOffset where the next segment begins; {@code Long.MAX_VALUE} for the last one
  */
 record SurveyedSegment(Segment segment, long endOffset, List<DamagedBytes> holes) {
     interface HoleVisitor {
         void visit(DamagedBytes hole) throws IOException;
     }
 
-    /** Shows the visitor the intact batches from this position on, and the holes between them. */
+    /** Visits the intact batches from this position on, and the holes between them, in order. */
     void walk(int position, SegmentSurvey.Visitor batches, HoleVisitor between) throws IOException {
         int at = position;
         for (DamagedBytes hole : holes) {

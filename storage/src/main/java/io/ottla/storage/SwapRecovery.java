@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** After a crash: finishes the replacements of {@link SegmentSwap} that counted already, and discards the rest. May itself be interrupted anywhere. */
+/** Finishes each {@link SegmentSwap} that was committed before a crash, and discards the others. It may itself be interrupted. */
 final class SwapRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(SwapRecovery.class);
 
@@ -37,7 +37,7 @@ final class SwapRecovery {
             finish(base, names);
         }
         for (String name : names) {
-            // Those of the finished ones have their final names by now.
+            // The files of the finished swaps already have their final names.
             if (name.endsWith(SegmentFiles.CLEANED) || name.endsWith(SegmentFiles.SWAP)) {
                 disk.delete(directory.resolve(name));
             }
@@ -52,7 +52,7 @@ final class SwapRecovery {
             deleteAllKinds(replaced, SegmentFiles.SNAPSHOT);
         }
         if (disk.exists(SegmentFiles.path(directory, base, SegmentFiles.LOG))) {
-            // The new indexes get their names after the old log has lost its own: these are old ones.
+            // The swap renames the old log file before the new indexes, so these indexes are still the old ones.
             deleteAllKinds(base, "");
         }
         for (String kind : SegmentFiles.OF_COMPACTION) {
@@ -85,7 +85,7 @@ final class SwapRecovery {
         }
     }
 
-    /** The first offset behind the new segment, whose last batch is always kept. */
+    /** The first offset after the new segment, whose last batch is always kept. */
     private long nextOffset(Path swap, long base) throws IOException {
         try (FileChannel channel = disk.open(swap, Disk.Mode.READ)) {
             long next = base;

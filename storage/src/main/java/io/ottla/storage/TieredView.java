@@ -34,7 +34,7 @@ public final class TieredView {
         return link.config();
     }
 
-    /** Whether the log has had the store's last record, so that it continues the store (safety rule T7). */
+    /** Whether the local log has had the store's last record, by offset and epoch, so that it continues the store (safety rule T7). */
     public boolean agrees() {
         TieredRange range = link.range();
         if (!range.hasRecords()) {
@@ -81,7 +81,7 @@ public final class TieredView {
         }
     }
 
-    /** Only the segments that the store lacks are worth a read. */
+    /** Estimates when the segment's first record was written. Reads the file only for a segment that the store lacks. */
     private long begunMs(int index) throws IOException {
         SegmentView one = view.segment(index);
         return one.size() == 0 || view.nextOffset(index) <= range().end()
@@ -93,7 +93,7 @@ public final class TieredView {
                                         : view.segment(index - 1).segment().writtenMs());
     }
 
-    /** After {@link #segments} has failed: the offset of the segment to blame, or the local start if none fails again. */
+    /** Call after {@link #segments} has failed. Returns the unreadable segment's offset, or the local start offset if none fails now. */
     public long firstUnreadable() {
         for (int index = 0; index < view.segmentCount(); index++) {
             try {
@@ -108,7 +108,7 @@ public final class TieredView {
     /**
      * Opens the sealed segment that holds this offset, from the offset's batch on. Waits for the disk.
      *
-     * @return empty if the log has lost that segment or was cut
+     * @return empty if the log has lost that segment or was truncated
      */
     public Optional<SegmentExport> export(long offset) throws IOException {
         int index = view.floorIndex(offset);
@@ -136,8 +136,9 @@ public final class TieredView {
     }
 
     /**
-     * Searches the store as {@link LogView#offsetForTimestamp} searches the disk. Its result comes before the disk's. The disk must be
-     * searched first, in this view or an older one, so that no segment moves from one search to the other unseen.
+     * Finds the first record in tiered storage with at least this timestamp. Its result takes precedence over the local one. Call
+     * {@link LogView#offsetForTimestamp} first, on this view or an older one, so that neither search misses a segment that is trimmed
+     * meanwhile.
      */
     public CompletionStage<Optional<OffsetAndTimestamp>> offsetForTimestamp(long timestampMs) {
         return view.localStartOffset() == view.logStartOffset()
@@ -145,14 +146,14 @@ public final class TieredView {
                 : range().records().offsetForTimestamp(timestampMs, view.localStartOffset());
     }
 
-    /** The same for {@link LogView#maxTimestamp}. It finds nothing below {@code leastMs}, the largest timestamp on the disk. */
+    /** Finds the record in tiered storage with the largest timestamp, unless that is below {@code leastMs}, the largest local one. */
     public CompletionStage<Optional<OffsetAndTimestamp>> maxTimestamp(long leastMs) {
         return view.localStartOffset() == view.logStartOffset()
                 ? CompletableFuture.completedFuture(Optional.empty())
                 : range().records().maxTimestamp(leastMs, view.localStartOffset());
     }
 
-    /** Reads an offset between the two starts. */
+    /** Reads an offset between the log start offset and the local start offset. */
     ReadResult read(long offset, int maxBytes, long maxOffsetExclusive, boolean minOneBatch) {
         TieredRange range = link.range();
         long localStart = view.localStartOffset();

@@ -6,7 +6,7 @@ import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds records by timestamp: segment by its largest, position by the time index, then batch by batch, and record by record in the one batch. */
+/** Finds a record by timestamp: the segment by its largest timestamp, a position by the time index, then the batch and the record. */
 final class TimestampLookup {
     private final LogView view;
 
@@ -125,7 +125,7 @@ final class TimestampLookup {
         BatchCursor cursor = segment.cursorNear(file.channel(), start);
         long end = view.endOfRecords(view.floorIndex(segment.baseOffset()));
         for (long expected = segment.baseOffset(); cursor.next(); expected = cursor.lastOffset() + 1) {
-            // Clients skip and delete what lies before the answer (safety rule R11).
+            // Check each batch, because clients skip or delete the records before the answer (safety rule R11).
             if (!cursor.fits(expected, end) || !cursor.crcMatches()) {
                 throw new StorageException("the batch at position " + cursor.position() + " is damaged");
             }

@@ -33,10 +33,10 @@ public final class TransactionIndex {
     private int count;
     private boolean fileExists;
 
-    /** Null until the file is read for it. Readers compare the file with it. */
+    /** The expected checksum, against which readers check the file. Null until it is first computed from the file. */
     private volatile @Nullable Known known;
 
-    /** The sum of the checksums of the first so many entries. */
+    /** The sum of the checksums of the first {@code entries} entries. */
     private record Known(int entries, long checksum) {
         static final Known EMPTY = new Known(0, 0);
     }
@@ -80,7 +80,7 @@ public final class TransactionIndex {
         known = before == null ? null : new Known(count, before.checksum + checksumOf(bytes));
     }
 
-    /** Of the entries as they were written, or as they were first read. Negative if they cannot be read. */
+    /** The checksum of the entries as they were written or first read. Negative if they cannot be read. */
     long checksum() throws IOException {
         Known now = known;
         if (now == null) {
@@ -93,7 +93,7 @@ public final class TransactionIndex {
         return now.checksum;
     }
 
-    /** Of a whole file. */
+    /** The sum of the checksums of all entries in the buffer. */
     static long checksumOf(ByteBuffer entries) {
         CRC32C crc = new CRC32C();
         long sum = 0;
@@ -127,7 +127,7 @@ public final class TransactionIndex {
         truncateTo((int) kept);
     }
 
-    /** The first so many entries; empty where the file is gone. Throws if the file has lost its checksum. */
+    /** The first {@code entries} entries; empty if the file was deleted. Throws if the file no longer has its expected checksum. */
     Optional<List<AbortedTransaction>> read(int entries) throws IOException {
         if (entries == 0) {
             return Optional.of(List.of());
@@ -157,7 +157,7 @@ public final class TransactionIndex {
                 .isPresent();
     }
 
-    /** The first so many entries, read by the file's name; empty if it is missing, short or unreadable. */
+    /** The first {@code entries} entries, read by the file's name; empty if it is missing, short or unreadable. */
     Optional<List<AbortedTransaction>> stored(int entries) throws IOException {
         return Io.tryReadStart(disk, file.path(), entries * ENTRY_BYTES).map(TransactionIndex::parse);
     }

@@ -32,7 +32,7 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
     private final boolean unchanged;
     private boolean inconclusive;
 
-    /** Without a snapshot, nothing tells where a transaction began whose first batches were compacted or deleted. */
+    /** Without a snapshot, a transaction's start below this offset cannot be checked: its first batches may be compacted or deleted. */
     private long unknownBelow = Long.MIN_VALUE;
 
     /** Below {@code cleanedTo} compaction has removed the aborted records. */
@@ -73,11 +73,11 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
                 .filter(entry -> entry.producerId() == marker.producerId() && !hidesMore(entry, before, derived))
                 .filter(entry -> needed.map(one -> covers(entry, one)).orElse(true));
         valid.or(() -> needed).ifPresent(wanted::add);
-        // An emptied batch may be left of the transaction, and only an entry keeps its marker.
+        // The transaction may have an emptied batch left, and compaction keeps its marker only if it has an entry.
         valid.or(() -> derived).ifPresent(rebuilt::add);
     }
 
-    /** Whether the entry begins so early that it may hide committed records. {@code markerBefore} is the producer's, in this segment. */
+    /** Whether the entry starts early enough to hide committed records. {@code markerBefore} is its producer's previous marker here. */
     private boolean hidesMore(
             AbortedTransaction entry, @Nullable Long markerBefore, Optional<AbortedTransaction> derived) {
         if (markerBefore != null) {
@@ -92,7 +92,7 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
         return entry.firstOffset() <= derived.firstOffset() && entry.lastStableOffset() <= derived.lastStableOffset();
     }
 
-    /** Most segments have no transaction, and need no snapshot. Null if the batches before this segment cannot be read. */
+    /** Loads the producer state on first use, as most segments have no transaction. Null if the earlier batches cannot be read. */
     private @Nullable ProducerStates producers() {
         if (producers == null && !inconclusive) {
             try {
@@ -108,7 +108,7 @@ final class TransactionIndexCheck implements SegmentSurvey.Visitor {
         return producers;
     }
 
-    /** Whether nothing can be said of the index. */
+    /** Whether the index could not be checked, because the producer state before the segment is unavailable. */
     boolean isInconclusive() {
         return inconclusive;
     }

@@ -1,6 +1,6 @@
 package io.ottla.storage;
 
-/** How often a log has been cut. Counted by its writer before the file is cut, and looked at by readers after they have read: any thread. */
+/** Counts a log's truncations. The writer increments it before it truncates a file, and readers compare it after a read. Any thread. */
 final class Truncations {
     private volatile long count;
 

@@ -18,7 +18,7 @@ final class UnforcedCut {
         this.pending = notes.hasUnforcedCut();
     }
 
-    /** The log is about to be cut. */
+    /** Call before the log is truncated. */
     void begin() throws IOException {
         pending = true;
         notes.setUnforcedCut(true);
@@ -28,7 +28,7 @@ final class UnforcedCut {
         return pending;
     }
 
-    /** The segments and the folder have been forced. */
+    /** Call once the segments and the folder have been fsynced. */
     void forced() throws IOException {
         if (pending) {
             notes.setUnforcedCut(false);

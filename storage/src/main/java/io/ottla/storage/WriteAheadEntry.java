@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A copy of some bytes of a segment, in a file of the {@link WriteAheadLog}. Each entry can be checked by itself, so a reader finds
- * those behind a torn or damaged one.
+ * A copy of some bytes of a segment, in a file of the {@link WriteAheadLog}. Each entry can be checked by itself, so a reader finds those
+ * after a torn or damaged one.
  *
  * <pre>
  * magic (4)  crc32c of the rest (4)  stamp (8)  position in the segment (4)  length (4)  bytes

@@ -21,10 +21,10 @@ final class WriteAheadFile {
     private final Path root;
     private final Path path;
 
-    /** Those whose segments may lack bytes that this file has. At most one for each entry. */
+    /** The stamps of the segments that may not have this file's bytes on disk yet. At most one for each entry. */
     private final Set<SegmentStamp> stamps = new HashSet<>();
 
-    /** How many were left when the removed ones were last dropped. A quiet disk takes weeks to fill the file. */
+    /** The set's size after removed stamps were last pruned. Pruning is needed because a quiet disk takes weeks to fill the file. */
     private int keptStamps;
 
     private @Nullable FileChannel channel;
@@ -45,12 +45,12 @@ final class WriteAheadFile {
         return position;
     }
 
-    /** How much room on the disk so many more bytes need. */
+    /** How much the file grows if this many bytes are appended. */
     int growth(int bytes) {
         return Math.max(0, position + bytes - size);
     }
 
-    /** Returns when the disk has the entries. Throws {@link ForceFailedException} if the fsync fails. */
+    /** Writes and fsyncs the entries. Throws {@link ForceFailedException} if the fsync fails. */
     void append(ByteBuffer entries, List<SegmentStamp> theirStamps) throws IOException {
         FileChannel open = open();
         int end = position + entries.remaining();
@@ -78,7 +78,7 @@ final class WriteAheadFile {
         return channel;
     }
 
-    /** Forces the segments of its entries, so that it may be overwritten. */
+    /** Fsyncs the segments that have entries here, so that the file may be overwritten. */
     void reclaim() throws IOException {
         for (SegmentStamp stamp : List.copyOf(stamps)) {
             stamp.forceSegment();

@@ -19,15 +19,15 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the newest records of many logs durable with one fsync (safety rule R14). A round copies them from their segments into one file.
- * When that file is full, the other takes over, and the segments of the first are forced in the background. Whenever an entry cannot be
- * taken, its log forces its own segment. {@link WriteAheadReplay} puts the copies back after a crash. Thread-safe.
+ * Makes the newest records of many logs durable with one fsync (safety rule R14). A round copies them from their segments into one file. When
+ * that file is full, the other takes over, and the segments of the first are fsynced in the background. A log whose entry is refused fsyncs
+ * its own segment. {@link WriteAheadReplay} puts the copies back after a crash. Thread-safe.
  */
 public final class WriteAheadLog implements Closeable {
     /** The size of each of the two files. A small disk gets less. */
     public static final int FILE_BYTES = 32 << 20;
 
-    /** Writing more than this twice costs more than an fsync of its own. */
+    /** Above this size, writing the bytes twice costs more than an fsync of the segment. */
     static final int MAX_ENTRY_BYTES = 64 << 10;
 
     static final int ROUND_BYTES = 1 << 20;
@@ -46,7 +46,7 @@ public final class WriteAheadLog implements Closeable {
     private volatile @Nullable Started started;
     private volatile @Nullable StorageException failure;
 
-    /** The file whose segments are not forced yet, if it is not the current one. */
+    /** The full file whose segments are not all fsynced yet; null if there is none. */
     private volatile @Nullable WriteAheadFile unreclaimed;
 
     private volatile boolean isCurrentFull;
@@ -78,7 +78,7 @@ public final class WriteAheadLog implements Closeable {
             this.length = length;
         }
 
-        /** Returns when a round has taken it, with all others that wait. False means that the segment itself must be forced. */
+        /** Blocks until a round has handled this entry, together with others that wait. If false, the caller must fsync the segment. */
         boolean commit() {
             return WriteAheadLog.this.commit(this);
         }
@@ -93,20 +93,20 @@ public final class WriteAheadLog implements Closeable {
     }
 
     /**
-     * Takes entries from now on. Older versions do not replay them, so the cluster must have level 4.
+     * Accepts entries from now on. Older versions do not replay them, so the cluster must have level 4.
      *
-     * @param background forces the segments of a full file
+     * @param background fsyncs the segments of a full file
      */
     public void start(int maxFileBytes, Executor background) {
         started = new Started(maxFileBytes, background);
     }
 
-    /** Whether it is started, works, and does not wait for a file. */
+    /** Whether the write-ahead log is started, has not failed, and has a file that is not full. */
     boolean takesEntries() {
         return started != null && failure == null && !(isCurrentFull && unreclaimed != null);
     }
 
-    /** The bytes of a segment from this position on join the next round. Those below it must be durable. */
+    /** Queues these bytes of a segment for the next round. The bytes before this position must already be durable. */
     Entry add(SegmentStamp stamp, int position, int length) {
         Entry entry = new Entry(stamp, position, length);
         waiting.add(entry);
@@ -147,7 +147,7 @@ public final class WriteAheadLog implements Closeable {
         buffer.clear();
     }
 
-    /** Some file systems tell no size. */
+    /** The largest file size for this disk; unlimited if the file system reports no size. */
     private long shareOfDisk() {
         try {
             long share = disk.totalBytes(root) / FILES_IN_A_DISK;
@@ -161,7 +161,7 @@ public final class WriteAheadLog implements Closeable {
         return WriteAheadEntry.HEADER_BYTES + entry.length <= buffer.remaining();
     }
 
-    /** A segment that was cut or deleted meanwhile, or cannot be read, is left to its own flush. */
+    /** Copies an entry into the buffer. False if its segment is truncated, deleted or unreadable; the log then fsyncs it itself. */
     private boolean copy(Entry entry) {
         int at = buffer.position();
         try {
@@ -211,7 +211,7 @@ public final class WriteAheadLog implements Closeable {
         Objects.requireNonNull(started).background().execute(this::reclaim);
     }
 
-    /** Frees the full file, if there is one. After a {@link StorageException} that is not the disk's, a later call goes on. */
+    /** Fsyncs the full file's segments, so that it can be reused. A later call resumes after a failure, unless an fsync has failed. */
     public void reclaim() {
         synchronized (reclaiming) {
             WriteAheadFile full = unreclaimed;
@@ -231,7 +231,7 @@ public final class WriteAheadLog implements Closeable {
         }
     }
 
-    /** Deletes its files. Every log must have been closed, and so forced. */
+    /** Deletes both files. Every log must have been closed, and thereby flushed. */
     public void delete() throws IOException {
         for (Path file : WriteAheadFile.paths(root)) {
             disk.delete(file);

@@ -24,15 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what a {@link WriteAheadLog} has left back into the segments, before anything else reads them (safety rule R14). It may end at
- * any point and be repeated.
+ * Writes the entries of a {@link WriteAheadLog} back into the segments, before anything else reads them (safety rule R14). It may be
+ * interrupted at any point and repeated.
  *
- * <p>Entries need no order, and old ones do no harm: each has bytes that its segment had, and a {@link SegmentStamp} that says so. They are
- * written although the segment may seem to have them, because after a failed fsync only the page cache does. What a damaged entry
- * leaves missing is damage of that log, which its recovery judges.
+ * <p>Entries need no order, and old ones do no harm: each has bytes that its segment had, and a {@link SegmentStamp} that says so. An entry
+ * is written even if the segment seems to have its bytes, because after a failed fsync they may be only in the page cache. Log recovery
+ * treats the bytes of a damaged entry as damage of that log.
  *
- * <p>An entry without a stamp is never written back, because its segment may have been cut or deleted. But a copy of the directory
- * may have dropped the stamp. So the files are set aside if a log ends below its recovery point, and such an entry ends at that point.
+ * <p>An entry without a stamp is never written back, because its segment may have been truncated or deleted. But a copy of the directory may
+ * have dropped the stamp. So the files are set aside if a log ends below its recovery point, and such an entry ends at that point.
  */
 final class WriteAheadReplay {
     private static final Logger LOG = LoggerFactory.getLogger(WriteAheadReplay.class);
@@ -43,7 +43,7 @@ final class WriteAheadReplay {
     private final Path root;
     private final Map<Long, SegmentStamp.Found> stamps = new HashMap<>();
 
-    /** A log makes an entry only when all before it is durable. So an entry proves that a gap before it is damage, and no torn tail. */
+    /** A log adds an entry only when all earlier bytes are durable. So records missing before an entry are damage, not a torn write. */
     private final Map<TopicPartition, Long> durableBelow = new HashMap<>();
 
     /** The last offsets of the batches in entries without a stamp. */
@@ -96,7 +96,10 @@ final class WriteAheadReplay {
         }
     }
 
-    /** A flush leaves the recovery point at its last offset, or right behind it. Only logs with such a point are read. */
+    /**
+     * The logs without a stamp that end below their recovery point. A log is read only if an unstamped batch ends at that point, because a
+     * flush leaves the point at its last offset or one above.
+     */
     private List<TopicPartition> findShortLogs(DirectoryCheckpoints checkpoints) {
         return unstampedLogs.stream()
                 .filter(partition -> {
@@ -161,7 +164,7 @@ final class WriteAheadReplay {
         return entries;
     }
 
-    /** A segment that is gone was deleted by retention, or is a hole. */
+    /** Skips a missing segment: retention has deleted it, or recovery will find a hole. */
     private void writeBack(SegmentStamp.Found stamp, List<WriteAheadEntry> entries) {
         if (!disk.exists(stamp.segment())) {
             return;

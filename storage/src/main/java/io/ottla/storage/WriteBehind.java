@@ -1,9 +1,9 @@
 package io.ottla.storage;
 
 /**
- * Decides when a log is flushed although its settings do not ask for it. Otherwise the kernel collects gigabytes of dirty
- * pages and blocks appends while it writes them in one burst. Quiet logs are left to the kernel, which batches them better, and are
- * flushed only minutes later. That moves their recovery point, below which damage is a hole and not the end of the log.
+ * Decides when a log is flushed although its settings do not ask for it. Otherwise the kernel collects gigabytes of dirty pages and blocks
+ * appends while it writes them in one burst. Quiet logs are left to the kernel, which batches them better, and are flushed only minutes
+ * later. That moves their recovery point, below which recovery treats damage as a hole instead of truncating the log.
  */
 final class WriteBehind {
     static final long MIN_BYTES = 32L << 20;

@@ -4,7 +4,7 @@ package io.ottla.storage.append;
  * The inputs of a leader append other than the records.
  *
  * @param leaderEpoch written into every batch
- * @param origin who asks
+ * @param origin the source of the append
  * @param nowMs the clock, for LogAppendTime and timestamp bounds
  * @param zstdAllowed whether the request's version knows zstd (Produce v7)
  */
@@ -14,7 +14,7 @@ public record AppendContext(int leaderEpoch, AppendOrigin origin, long nowMs, bo
         return new AppendContext(leaderEpoch, AppendOrigin.CLIENT, nowMs, true);
     }
 
-    /** Whatever is appended at the wish of somebody who knows the newest formats. */
+    /** An append from this origin, with all compression codecs allowed. */
     public static AppendContext of(AppendOrigin origin, int leaderEpoch, long nowMs) {
         return new AppendContext(leaderEpoch, origin, nowMs, true);
     }

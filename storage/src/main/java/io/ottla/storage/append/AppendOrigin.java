@@ -4,13 +4,13 @@ package io.ottla.storage.append;
 public enum AppendOrigin {
     /** A produce request: everything is checked. */
     CLIENT,
-    /** As {@link #CLIENT}, by a producer whose transactions are of version 2 (KIP-890): in a partition that does not know it, it begins with sequence number 0. */
+    /** A produce request under transaction version 2 (KIP-890). A producer that is new to the partition must start at sequence 0. */
     TRANSACTION_2_CLIENT,
-    /** A group or transaction coordinator of this cluster: control batches are welcome, sequences are not checked. */
+    /** A group or transaction coordinator of this cluster: control batches are allowed, and sequence numbers are not checked. */
     COORDINATOR,
     /**
-     * A transaction coordinator that ends a transaction of version 2 (KIP-890, KIP-1228): as above, and the marker's epoch must be above
-     * that of the transaction, so that a late marker of the transaction before does not end this one.
+     * A coordinator that ends a transaction of version 2 (KIP-890, KIP-1228). The checks of {@link #COORDINATOR} apply. The marker's epoch
+     * also must be above the open transaction's, so that a late marker of the previous transaction cannot end this one.
      */
     NEXT_EPOCH_MARKER;
 

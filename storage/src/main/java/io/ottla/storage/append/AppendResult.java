@@ -11,7 +11,7 @@ public sealed interface AppendResult {
      * @param lastOffset offset of the last record
      * @param logAppendTimeMs timestamp given to the records, -1 where they keep their own
      * @param logStartOffset first offset of the log
-     * @param duplicate whether an idempotent producer sent the batch again, and nothing was written: the offsets are those of the first time
+     * @param duplicate whether an idempotent producer sent the batch again, so nothing was written and the offsets are the original ones
      * @param bytes size of the batches as stored
      * @param records number of records
      */
@@ -26,9 +26,9 @@ public sealed interface AppendResult {
             implements AppendResult {}
 
     /**
-     * An idempotent producer sent again what is in the log since before its last five batches; nothing was written, and where it is, is not remembered.
+     * An idempotent producer resent a batch that is older than its last five. Nothing was written, and the original offsets are unknown.
      *
-     * @param below all of it is below this offset
+     * @param below the original batch lies below this offset
      * @param logStartOffset first offset of the log
      */
     record Repeated(long below, long logStartOffset) implements AppendResult {}
@@ -36,12 +36,12 @@ public sealed interface AppendResult {
     /**
      * Nothing was written.
      *
-     * @param reason why
-     * @param message why, with the values
-     * @param recordErrors the records to blame, at most 100 of them
+     * @param reason the kind of rejection
+     * @param message the explanation, with the offending values
+     * @param recordErrors the invalid records, at most 10,000 of them
      */
     record Rejected(Rejection reason, String message, List<RecordError> recordErrors) implements AppendResult {
-        /** A refusal that blames no single record. */
+        /** A rejection of the batch as a whole, without record errors. */
         public Rejected(Rejection reason, String message) {
             this(reason, message, List.of());
         }

@@ -20,7 +20,7 @@ public enum Rejection {
     OUT_OF_ORDER_SEQUENCE(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER),
     /** A newer instance of the producer has written. */
     INVALID_PRODUCER_EPOCH(Errors.INVALID_PRODUCER_EPOCH),
-    /** A write within a transaction that does not belong to it: it is not transactional, or of a later epoch. */
+    /** The producer has an open transaction, and the batch is not transactional or has a later epoch. */
     INVALID_TXN_STATE(Errors.INVALID_TXN_STATE),
     /** A newer transaction coordinator has written a marker. */
     TRANSACTION_COORDINATOR_FENCED(Errors.TRANSACTION_COORDINATOR_FENCED),
@@ -37,7 +37,7 @@ public enum Rejection {
         this.error = error;
     }
 
-    /** The protocol's code for it. */
+    /** The Kafka error code for this rejection. */
     public Errors error() {
         return error;
     }

@@ -20,7 +20,7 @@ import java.util.zip.CRC32C;
 public final class BatchHeader {
     /** Bytes of a header. */
     public static final int BYTES = 61;
-    /** Bytes before the length starts to count. */
+    /** The bytes that the length field does not count: the base offset and the field itself. */
     public static final int LENGTH_OVERHEAD = 12;
     /** The only format written. */
     public static final byte MAGIC = 2;
@@ -45,7 +45,7 @@ public final class BatchHeader {
         return buffer.getLong(at);
     }
 
-    /** Bytes of the whole batch; nonsense where the length field is. */
+    /** The size of the whole batch, from the length field. The value is not validated. */
     public static int sizeInBytes(ByteBuffer buffer, int at) {
         return buffer.getInt(at + 8) + LENGTH_OVERHEAD;
     }
@@ -65,7 +65,7 @@ public final class BatchHeader {
         return buffer.getInt(at + 17) & 0xffff_ffffL;
     }
 
-    /** Bit set, see the accessors below. */
+    /** The attribute bits: codec, timestamp type, transactional, control and delete horizon. */
     public static short attributes(ByteBuffer buffer, int at) {
         return buffer.getShort(at + 21);
     }
@@ -156,7 +156,7 @@ public final class BatchHeader {
         buffer.putInt(at + 12, leaderEpoch);
     }
 
-    /** Sets what the header says of records that were written anew. {@link #assignPayload} follows. */
+    /** Sets the record count, timestamps and delete horizon flag of a rewritten batch. Call {@link #assignPayload} afterwards. */
     static void assignRecords(
             ByteBuffer buffer, int at, int count, long baseTimestamp, long maxTimestamp, boolean isDeleteHorizon) {
         buffer.putShort(at + 21, (short) (attributes(buffer, at) | (isDeleteHorizon ? DELETE_HORIZON_BIT : 0)));
@@ -165,14 +165,14 @@ public final class BatchHeader {
         buffer.putInt(at + 57, count);
     }
 
-    /** Sets the length, the codec and the checksum of a batch whose records were written anew. */
+    /** Sets the length, the codec and the checksum of a rewritten batch. */
     static void assignPayload(ByteBuffer buffer, int at, int sizeInBytes, int compressionId) {
         buffer.putInt(at + 8, sizeInBytes - LENGTH_OVERHEAD);
         buffer.putShort(at + 21, (short) ((attributes(buffer, at) & ~COMPRESSION_BITS) | compressionId));
         buffer.putInt(at + 17, (int) computeCrc(buffer, at, sizeInBytes));
     }
 
-    /** Sets the largest timestamp and its type, and the checksum where that changed anything. */
+    /** Sets the largest timestamp and the timestamp type, and updates the checksum if either has changed. */
     public static void assignTimestamp(ByteBuffer buffer, int at, boolean logAppendTime, long maxTimestamp) {
         if (isLogAppendTime(buffer, at) == logAppendTime && maxTimestamp(buffer, at) == maxTimestamp) {
             return;

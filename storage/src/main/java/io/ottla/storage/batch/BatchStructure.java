@@ -14,7 +14,7 @@ final class BatchStructure {
 
     private BatchStructure() {}
 
-    /** Checks all batches in the buffer; empty when nothing speaks against them. */
+    /** Checks all batches in the buffer. Returns empty if all are valid. */
     static Optional<Rejected> check(ByteBuffer records, AppendContext context, LogConfig config) {
         if (!records.hasRemaining()) {
             return invalid("at least one batch is needed");
@@ -66,7 +66,7 @@ final class BatchStructure {
         return checkMeaning(records, at, context);
     }
 
-    /** A marker passes any limit, because its transaction could never end. */
+    /** A coordinator's marker is exempt from the limit, because otherwise its transaction could never end. */
     static boolean isTooLarge(ByteBuffer records, int at, AppendContext context, LogConfig config) {
         return BatchHeader.sizeInBytes(records, at) > config.maxMessageBytes()
                 && (context.origin().isClient() || !BatchHeader.isControl(records, at));

@@ -74,7 +74,7 @@ public final class BatchValidator {
             ByteBuffer recompressed = recompressor.recompress(records, config, target.orElseThrow());
             return assignOffsets(recompressed, context, config, nextOffset);
         } catch (IOException tooLarge) {
-            // The same bytes were decompressed a moment ago, so nothing else can fail.
+            // The same bytes were decompressed a moment ago, so only the size limit can have failed.
             return new Invalid(new Rejected(Rejection.MESSAGE_TOO_LARGE, String.valueOf(tooLarge.getMessage())));
         }
     }
@@ -97,7 +97,7 @@ public final class BatchValidator {
         } catch (DecompressedTooLargeException tooLarge) {
             return Optional.of(new Rejected(Rejection.MESSAGE_TOO_LARGE, String.valueOf(tooLarge.getMessage())));
         } catch (IOException | KafkaException | IllegalArgumentException malformed) {
-            // The decompressors tell broken input by any of these.
+            // The decompressors report malformed input with any of these exceptions.
             return Optional.of(new Rejected(Rejection.INVALID_RECORD, "malformed records: " + malformed.getMessage()));
         }
         if (walk.hasErrors()) {

@@ -16,21 +16,21 @@ import org.apache.kafka.common.utils.internals.BufferSupplier;
 public final class ClaimedSizes {
     private ClaimedSizes() {}
 
-    /** Enough for a reader that skips keys and values. The buffer holds one batch, from index 0. */
+    /** Checks the compressed block sizes, which suffices for a reader that skips keys and values. The batch starts at index 0. */
     public static void checkBlocks(ByteBuffer batch) {
         check(batch, 0, false);
     }
 
-    /** For a reader of whole records. Decompresses the batch once. */
+    /** Checks the block and record sizes, for a reader of whole records. Decompresses the batch once. */
     public static void checkRecords(ByteBuffer batch) {
         check(batch, BatchHeader.recordCount(batch, 0), false);
     }
 
-    /** For a node that holds all records of the batch at once. It also throws for a batch beyond the {@link HeldSize}. */
+    /** Checks the sizes for a reader that holds all records at once. Also throws if they exceed the {@link HeldSize} limit. */
     public static void checkHeld(ByteBuffer batch) {
         int count = BatchHeader.recordCount(batch, 0);
         boolean plain = BatchHeader.compressionId(batch, 0) == CompressionType.NONE.id;
-        // A header takes at least two bytes.
+        // A record header takes at least two bytes, which bounds their number.
         if (!plain || !HeldSize.fits(0, count, batch.limit() / 2)) {
             check(batch, count, true);
         }
@@ -47,7 +47,7 @@ public final class ClaimedSizes {
                 skipRecords(type, payload, records, held);
             }
         } catch (IOException malformed) {
-            // Without the cause: an IOException would count against the disk.
+            // The cause is left out: an IOException would be taken for a disk failure.
             throw new InvalidRecordException(String.valueOf(malformed.getMessage()));
         }
     }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Zstandard at a high level, with tables that fit the input (safety rule X1). A stream of unknown length gets those for the largest input.
- * At level 22 that is 700 MB, which take a large part of a second to clear, for a batch of any size.
+ * Zstandard at a high level, with tables sized for the input (safety rule X1). By default a stream of unknown length gets the largest tables.
+ * At level 22 they take 700 MB and much of a second to clear, however small the batch is.
  */
 final class FittedZstd {
     /** The tables of lower levels take less than 10 MB. */

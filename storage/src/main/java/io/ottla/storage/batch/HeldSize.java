@@ -1,7 +1,7 @@
 package io.ottla.storage.batch;
 
 /**
- * What a batch takes on the heap when all its records are held as objects, as the reader of a marker holds them (safety rule X1). A compressed
+ * Estimates the heap that a batch takes when all its records are held as objects, as when a marker is parsed (safety rule X1). A compressed
  * batch of a few KB can hold gigabytes.
  */
 final class HeldSize {
@@ -13,12 +13,11 @@ final class HeldSize {
 
     private HeldSize() {}
 
-    /** Whether a node may hold these records. Those of an uncompressed batch share its bytes, so they decompress to 0. */
+    /** Whether these records fit the limit. For an uncompressed batch pass 0 bytes, because its records share the batch's buffer. */
     static boolean fits(long decompressedBytes, long records, long headers) {
         return decompressedBytes + records * RECORD_BYTES + headers * HEADER_BYTES <= LIMIT_BYTES;
     }
 
-    /** The cause for a batch that does not fit. */
     static String tooLarge() {
         return "the batch's records take more than " + LIMIT_BYTES + " bytes when decompressed";
     }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 final class Recompressor {
     private static final int WINDOW_BYTES = 16 * 1024;
 
-    /** Several threads may recompress at once, and a growing buffer is held twice. */
+    /** A quarter of the limit, because several threads may recompress at once, and a buffer is held twice while it grows. */
     private static final long MAX_RESULT_BYTES = HeldSize.LIMIT_BYTES / 4;
 
     private final byte[] window = new byte[WINDOW_BYTES];
@@ -28,7 +28,7 @@ final class Recompressor {
     }
 
     /**
-     * The same batches in another codec.
+     * Returns the batches compressed with this codec.
      *
      * @throws DecompressedTooLargeException as soon as the result outgrows the topic's limit or its share of the heap
      */

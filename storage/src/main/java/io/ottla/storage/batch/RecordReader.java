@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordReader {
     private static final int WINDOW_BYTES = 16 * 1024;
 
-    /** Behind a value of this size only a peek is copied, because the next value is probably skipped too. */
+    /** After a skipped value of this size only a few bytes are copied, because the next value is probably skipped too. */
     private static final int LARGE_VALUE_BYTES = 512;
 
     private static final int PEEK_BYTES = 64;
@@ -32,14 +32,13 @@ final class RecordReader {
     private @Nullable ByteBuffer buffer;
     private @Nullable InputStream stream;
 
-    /** Starts on the remaining bytes of a buffer. */
     void startOn(ByteBuffer bytes) {
         start(Long.MAX_VALUE);
         buffer = bytes;
         stream = null;
     }
 
-    /** Starts on a decompressor's output, of which no more than so many bytes are accepted. */
+    /** Starts on a decompressor's output, and fails once it exceeds {@code maxDecompressedBytes}. */
     void startOn(InputStream decompressed, long maxDecompressedBytes) {
         start(maxDecompressedBytes);
         stream = decompressed;
@@ -127,7 +126,7 @@ final class RecordReader {
         at += left;
     }
 
-    /** Passes so many bytes on, a window at a time. */
+    /** Copies this many bytes to the sink, a window at a time. */
     void copy(int bytes, Sink sink) throws IOException {
         int left = bytes;
         while (left > 0) {
@@ -142,12 +141,12 @@ final class RecordReader {
         }
     }
 
-    /** Takes bytes that are valid until it returns. */
+    /** Receives bytes, which are valid only during the call. */
     interface Sink {
         void write(byte[] bytes, int from, int length) throws IOException;
     }
 
-    /** Passes bytes of a plain buffer by without copying them into the window. */
+    /** Skips bytes of an uncompressed buffer without copying them into the window. */
     private int skipInBuffer(int bytes) {
         if (buffer == null) {
             return 0;

@@ -3,8 +3,8 @@ package io.ottla.storage.batch;
 import java.nio.ByteBuffer;
 
 /**
- * The fast path of {@link RecordWalk}: it accepts ordinary uncompressed records where they lie, without copying them. It
- * refuses nothing. What it does not accept goes through the walk, which also names the cause.
+ * The fast path of {@link RecordWalk}: it validates ordinary uncompressed records in place. It never rejects a batch. Records that it cannot
+ * accept go through the full walk, which finds the cause.
  */
 final class RecordSkim {
     /** The result for records that were not accepted. */
@@ -13,7 +13,7 @@ final class RecordSkim {
     private final ByteBuffer records;
     private final int limit;
 
-    /** Beyond the limit once something was unreadable. */
+    /** The read position. It is set beyond the limit once a field is unreadable. */
     private int at;
 
     private RecordSkim(ByteBuffer records) {
@@ -51,7 +51,7 @@ final class RecordSkim {
                     || timestamp > latestMs) {
                 return UNDECIDED;
             }
-            // The same position, but the processor can compute it before it has read this record's fields.
+            // This does not change the position, but the CPU can compute it before it has read this record's fields.
             in.at = start + length;
             max = Math.max(max, timestamp);
         }

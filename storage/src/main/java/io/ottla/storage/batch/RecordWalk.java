@@ -18,7 +18,7 @@ import org.apache.kafka.common.record.TimestampType;
  * </pre>
  */
 final class RecordWalk {
-    /** As many as librdkafka puts into a batch by default. A client tells its caller the cause only for listed records. */
+    /** As many as librdkafka puts into a batch by default. A client reports the cause only for listed records. */
     private static final int MAX_ERRORS = 10_000;
 
     private final RecordReader reader;
@@ -39,7 +39,7 @@ final class RecordWalk {
         this.reader = reader;
     }
 
-    /** Sets what the records of the next batch are measured against. */
+    /** Resets the walk, and sets the rules for the records of the next batch. */
     void expect(LogConfig config, boolean control, long batchBaseTimestamp, boolean batchLogAppendTime, long nowMs) {
         baseTimestamp = batchBaseTimestamp;
         keysRequired = config.isCompacted() && !control;
@@ -53,7 +53,7 @@ final class RecordWalk {
         errors.clear();
     }
 
-    /** Reads so many uncompressed records, which must be all of the buffer's remaining bytes. */
+    /** Reads {@code count} uncompressed records, which must be all of the buffer's remaining bytes. */
     void walk(ByteBuffer records, int count) throws IOException {
         long skimmed = timestampTypeWrong
                 ? RecordSkim.UNDECIDED
@@ -72,7 +72,7 @@ final class RecordWalk {
         }
     }
 
-    /** Reads so many records from the reader, which must be all there are. */
+    /** Reads {@code count} records from the reader, and fails if bytes remain. */
     void walk(int count) throws IOException {
         for (recordIndex = 0; recordIndex < count; recordIndex++) {
             readRecord();

@@ -5,8 +5,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Stands for a key of any length: its first bytes, and a digest of any that follow. The digest makes it longer than every key that
- * has none, so two keys never meet. One thread; reused.
+ * A bounded stand-in for a key of any length: its first bytes, and a SHA-256 digest of any that follow. A stand-in with a digest is longer
+ * than any without, so a long key never collides with a short one. One thread; reused.
  */
 final class ShortKey implements RecordReader.Sink {
     static final int PLAIN_BYTES = 4_096;
@@ -37,7 +37,7 @@ final class ShortKey implements RecordReader.Sink {
         isLong |= plain < length;
     }
 
-    /** Ends the key. */
+    /** Finishes the digest, and returns the stand-in. */
     ByteBuffer bytes() {
         if (isLong) {
             bytes.put(rest.digest());

@@ -24,7 +24,7 @@ final class SnappyClaims {
     private SnappyClaims() {}
 
     /**
-     * Passes over data whose lengths may be right; whether it can be decompressed is not looked at.
+     * Checks that the claimed lengths are plausible. It does not check that the data decompresses.
      *
      * @throws MalformedRecordException where a length cannot be right
      */
@@ -37,7 +37,7 @@ final class SnappyClaims {
         while (rest.remaining() >= Integer.BYTES) {
             int length = rest.getInt(rest.position());
             if (length == MAGIC_HEAD) {
-                // One stream after another.
+                // The header of a concatenated stream.
                 rest.position(Math.min(rest.limit(), rest.position() + HEADER_BYTES));
                 continue;
             }

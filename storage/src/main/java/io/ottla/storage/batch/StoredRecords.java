@@ -32,13 +32,13 @@ public final class StoredRecords implements AutoCloseable {
     private boolean hasKey;
     private boolean hasValue;
 
-    /** The limit holds for each record of a compressed batch. */
+    /** {@code maxRecordBytes} limits each record of a compressed batch. */
     public StoredRecords(BufferSupplier buffers, long maxRecordBytes) {
         this.buffers = buffers;
         this.maxRecordBytes = maxRecordBytes;
     }
 
-    /** Stands before the first record of the batch, which the buffer holds from index 0. */
+    /** Positions the reader before the first record of the batch, which the buffer holds from index 0. */
     public StoredRecords open(ByteBuffer stored) {
         close();
         batch = stored;
@@ -125,7 +125,7 @@ public final class StoredRecords implements AutoCloseable {
         return BatchHeader.compressionId(batch, 0) != CompressionType.NONE.id;
     }
 
-    /** Without the cause: a decompressor's IOException would count against the disk. */
+    /** Drops the cause, because a decompressor's IOException would be taken for a disk failure. */
     static InvalidRecordException invalid(Exception cause) {
         return new InvalidRecordException(String.valueOf(cause.getMessage()));
     }
@@ -146,12 +146,12 @@ public final class StoredRecords implements AutoCloseable {
         return hasKey;
     }
 
-    /** Bytes that are equal where the keys are. They are valid until the next record. */
+    /** A bounded stand-in for the current key: equal keys give equal bytes. It is valid until the next record. */
     public ByteBuffer key() {
         return key.bytes();
     }
 
-    /** False for a tombstone. */
+    /** Whether the current record has a value; false for a tombstone. */
     public boolean hasValue() {
         return hasValue;
     }

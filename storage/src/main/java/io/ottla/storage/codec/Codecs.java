@@ -14,7 +14,7 @@ import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells a compression codec whose native library cannot load from a batch that is malformed. Thread-safe. */
+/** Finds the codecs whose native library does not load, so that their batches are not reported as malformed. Thread-safe. */
 public final class Codecs {
     private static final Logger LOG = LoggerFactory.getLogger(Codecs.class);
     private static final Map<CompressionType, Optional<String>> TRIED = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ public final class Codecs {
         List.of(CompressionType.SNAPPY, CompressionType.ZSTD).forEach(Codecs::problem);
     }
 
-    /** Why a codec does not work in this process. Each is tried once. */
+    /** Why this codec does not work in this process; empty if it works. Each codec is tried once. */
     public static Optional<String> problem(CompressionType type) {
         return TRIED.computeIfAbsent(type, Codecs::tryOut);
     }

@@ -11,19 +11,19 @@ import java.util.List;
  *  |  clean         |  dirty                |  too young, undecided or active     |
  * </pre>
  *
- * @param firstDirty where the records start that were never compared with the ones before
- * @param endOffset where they end; the start of a segment
+ * @param firstDirty the offset of the first record that no compaction has covered
+ * @param endOffset where the cleanable records end; the base offset of a segment
  * @param cleanBytes bytes of the segments that hold no dirty record
- * @param dirtyBytes bytes of the segments that do
+ * @param dirtyBytes bytes of the cleanable segments that hold dirty records
  * @param overdue whether a record has waited for longer than {@code max.compaction.lag.ms}
  */
 public record Cleanable(long firstDirty, long endOffset, long cleanBytes, long dirtyBytes, boolean overdue) {
     /**
-     * Looks at a log.
+     * Computes the cleanable part of a log.
      *
      * @param sealed its segments without the active one
      * @param cleanedTo where the last compaction ended
-     * @param lastStableOffset nothing from here on is decided
+     * @param lastStableOffset records from here on are undecided, and are not compacted
      */
     public static Cleanable of(
             List<SegmentFacts> sealed, long cleanedTo, long lastStableOffset, LogConfig config, long nowMs) {
@@ -32,7 +32,7 @@ public record Cleanable(long firstDirty, long endOffset, long cleanBytes, long d
         }
         long start = sealed.get(0).baseOffset();
         long sealedEnd = sealed.get(sealed.size() - 1).nextOffset();
-        // A checkpoint outside of the log tells of another one: start over.
+        // A checkpoint outside the log is stale or belongs to an earlier log, so start over.
         long firstDirty = cleanedTo < start || cleanedTo > sealedEnd ? start : cleanedTo;
         long clean = 0;
         long dirty = 0;
@@ -58,7 +58,7 @@ public record Cleanable(long firstDirty, long endOffset, long cleanBytes, long d
         return dirtyBytes == 0 ? 0 : (double) dirtyBytes / (cleanBytes + dirtyBytes);
     }
 
-    /** Whether it is worth the work: overdue, or dirtier than {@code min.cleanable.dirty.ratio}. */
+    /** Whether a compaction is due: the log is overdue, or dirtier than {@code min.cleanable.dirty.ratio}. */
     public boolean isDue(LogConfig config) {
         return overdue || (dirtyBytes > 0 && dirtyRatio() > config.minCleanableDirtyRatio());
     }

@@ -10,12 +10,12 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /**
- * Decides record by record what a compacted log keeps (KIP-534 for tombstones and markers). A tombstone, and a marker whose transaction has no record
- * left, gets a horizon when it is met for the first time and goes when the horizon has passed.
+ * Decides record by record what a compacted log keeps. A tombstone, or a marker whose transaction has no record left, gets a delete horizon
+ * on its first pass, and is removed once the horizon has passed (KIP-534).
  *
- * <p>An emptied batch stays, as its header alone, where it is the last of a segment or of an active producer.
- * While a replica is out of sync, so does the first of a leader epoch. A new copy of the log would otherwise begin that epoch too late,
- * and take the absent replica's uncommitted tail for its own. Batches come in the order of the log.
+ * <p>An emptied batch stays, as its header alone, where it is the last of a segment or of an active producer. While a replica is out of sync,
+ * the first batch of each leader epoch stays too. A new copy of the log would otherwise begin that epoch too late, and take the absent
+ * replica's uncommitted tail for its own. Batches come in the order of the log.
  */
 public final class CompactionFilter {
     private final long nowMs;
@@ -32,12 +32,12 @@ public final class CompactionFilter {
     private long recordsWithoutKey;
 
     /**
-     * Decides by what the map knows.
+     * Creates a filter that keeps records according to the key map.
      *
-     * @param horizonMs what a tombstone or marker without a horizon gets
+     * @param horizonMs the delete horizon for tombstones and markers that have none yet
      * @param firstDirty the tombstones from here on stay, even with a horizon that another replica has given them. A new replica may
      *     begin its copy before this compaction has removed what they delete
-     * @param expires whether all replicas are in sync, so that tombstones and markers go once their horizon has passed
+     * @param expires whether all replicas are in sync, so that tombstones and markers are removed once their horizon has passed
      */
     public CompactionFilter(
             long nowMs,
@@ -61,7 +61,7 @@ public final class CompactionFilter {
         lastOfSegment = isLast;
     }
 
-    /** Records met. */
+    /** The number of records read so far. */
     public long recordsRead() {
         return recordsRead;
     }

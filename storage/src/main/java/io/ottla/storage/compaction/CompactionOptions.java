@@ -13,7 +13,7 @@ public record CompactionOptions(long mapBytes, double mapLoadFactor, int bufferB
     /** Kafka's defaults for one thread. */
     public static final CompactionOptions DEFAULT = new CompactionOptions(134_217_728, 0.9, 524_288);
 
-    /** Takes no less than is needed to work at all. */
+    /** Validates the load factor, and raises the buffer size to its minimum. */
     public CompactionOptions {
         if (!(mapLoadFactor > 0 && mapLoadFactor <= 1)) {
             throw new IllegalArgumentException("load factor " + mapLoadFactor + ", expected above 0 and at most 1");

@@ -1,11 +1,11 @@
 package io.ottla.storage.compaction;
 
-/** How fast a compaction may go, and whether it may go on. */
+/** Limits the I/O rate of a compaction, check or repair, and can cancel it. */
 @FunctionalInterface
 public interface IoThrottle {
     /**
-     * So many bytes were read or written. Blocks for as long as the bound on I/O asks; throws {@link java.util.concurrent.CancellationException} when
-     * the work shall end.
+     * Reports bytes that were read or written, and blocks as long as the rate limit requires. Throws
+     * {@link java.util.concurrent.CancellationException} if the work is cancelled.
      */
     void moved(long bytes);
 }

@@ -29,7 +29,7 @@ final class KeyHash {
         this.secret1 = secret1;
     }
 
-    /** Hashes the remaining bytes, which stay where they are. Returns the low half; {@link #high} has the other. */
+    /** Hashes the remaining bytes without consuming them. Returns the low half; {@link #high} has the other. */
     long hash(ByteBuffer key) {
         v0 = secret0 ^ 0x736f6d6570736575L;
         v1 = secret1 ^ 0x646f72616e646f6dL ^ 0xee;
@@ -54,7 +54,6 @@ final class KeyHash {
         return low;
     }
 
-    /** The high half of the last hash. */
     long high() {
         return high;
     }

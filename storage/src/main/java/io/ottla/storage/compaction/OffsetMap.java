@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Knows of each key from which offset on its records are kept: the newest {@code versions} of them, and none older than its newest tombstone, because a
- * key that was deleted must not come back when the tombstone goes. A table of fixed size, open addressing; it never grows. One thread.
+ * Maps each key to the first offset from which its records are kept. Those are the newest {@code versions} records, but none before the
+ * newest tombstone: a deleted key must not return when its tombstone is removed. A fixed-size table with open addressing. One thread.
  *
  * <pre>
  *  one version:   | hash (16) | newest + 1 |
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * A zero where the newest offset stands marks a free slot.
  */
 public final class OffsetMap {
-    /** What {@link #firstKept} says of a key that is not in the map. */
+    /** The result of {@link #firstKept} for a key that is not in the map. */
     public static final long UNKNOWN = -1;
 
     private static final int HASH_LONGS = 2;
@@ -46,8 +46,8 @@ public final class OffsetMap {
      * @param maxBytes most memory it may take
      * @param loadFactor share of its slots that may be taken, above 0 and at most 1; one slot always stays free
      * @param versions how many records of each key are kept, at least 1
-     * @param expectedKeys no more keys than this will come: a smaller map does
-     * @param secrets where the hash takes its secret from
+     * @param expectedKeys an upper bound on the number of keys, so that a small log gets a small map
+     * @param secrets the source of the hash's secret
      */
     public static OffsetMap create(
             long maxBytes, double loadFactor, int versions, long expectedKeys, RandomGenerator secrets) {
@@ -63,7 +63,7 @@ public final class OffsetMap {
         return new OffsetMap(secrets, versions, slots, maxKeys);
     }
 
-    /** Notes a record of this key. Returns false, with nothing noted, when the key is new and the map full. */
+    /** Adds a record of this key. Returns false, and adds nothing, if the key is new and the map is full. */
     public boolean put(ByteBuffer key, long offset, boolean tombstone) {
         int slot = find(key);
         if (table[slot + HASH_LONGS] == 0) {
@@ -79,7 +79,7 @@ public final class OffsetMap {
         return true;
     }
 
-    /** As {@link #put}, where other records of the key are known already; nothing otherwise. */
+    /** Adds a record only if its key is already in the map. */
     public void putIfKnown(ByteBuffer key, long offset, boolean tombstone) {
         int slot = find(key);
         if (table[slot + HASH_LONGS] != 0) {
@@ -98,12 +98,12 @@ public final class OffsetMap {
         return versions == 1 ? oldestVersion : Math.max(oldestVersion, table[newest + versions] - 1);
     }
 
-    /** Says that everything up to this offset has been looked at. */
+    /** Records that all offsets up to and including this one have been scanned. */
     public void lookedAtUpTo(long offset) {
         latestOffset = Math.max(latestOffset, offset);
     }
 
-    /** Records above have not been looked at, so that nothing is known of them; -1 when there is none at all. */
+    /** The last scanned offset, or -1. The map knows nothing about later records. */
     public long latestOffset() {
         return latestOffset;
     }
@@ -152,7 +152,7 @@ public final class OffsetMap {
         }
     }
 
-    /** Keeps the newest offsets in falling order, each once. */
+    /** Inserts an offset into a key's versions, which stay distinct and in descending order. */
     private void insert(int from, int to, long value) {
         int at = from;
         while (at < to && table[at] > value) {

@@ -1,10 +1,10 @@
 package io.ottla.storage.compaction;
 
 /**
- * A sealed segment as planning sees it.
+ * A sealed segment, as input for planning a compaction.
  *
  * @param baseOffset its first offset
- * @param nextOffset the first offset behind it
+ * @param nextOffset the first offset after it
  * @param bytes its size
  * @param indexBytes size of the larger of its two indexes
  * @param oldestMs timestamp of its first batch, negative where it has none

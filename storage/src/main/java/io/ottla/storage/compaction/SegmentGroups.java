@@ -8,7 +8,7 @@ import java.util.List;
 public final class SegmentGroups {
     private SegmentGroups() {}
 
-    /** How many segments each group takes, in order: as many as stay, even if nothing can be dropped, within one segment's bounds. */
+    /** The number of segments in each group, in order. A group fits the limits of one segment even if no record is removed. */
     public static List<Integer> sizes(List<SegmentFacts> segments, LogConfig config) {
         List<Integer> sizes = new ArrayList<>();
         int first = 0;

@@ -8,7 +8,7 @@ public final class Throttle {
     private final long startNanos;
     private double bytes;
 
-    /** Starts now. */
+    /** Measures the rate from {@code nowNanos} on. */
     public Throttle(double bytesPerSecond, long nowNanos) {
         this.bytesPerSecond = bytesPerSecond;
         this.startNanos = nowNanos;

@@ -41,7 +41,7 @@ public final class TransactionTracker {
         this(aborted, Long.MAX_VALUE);
     }
 
-    /** An abort whose marker is at or above {@code firstDirty} stays even without records, because a check expects it there. */
+    /** An abort whose marker is at or above {@code firstDirty} stays even without records, because the index check expects its entry. */
     public TransactionTracker(List<AbortedTransaction> aborted, long firstDirty) {
         this.firstDirty = firstDirty;
         List<AbortedTransaction> sorted = new ArrayList<>(aborted);
@@ -49,7 +49,7 @@ public final class TransactionTracker {
         this.aborted = new ArrayDeque<>(sorted);
     }
 
-    /** Takes the next batch. Returns whether nobody needs its records: they were aborted, or it is a marker of a transaction that has none left. */
+    /** Processes the next batch. Returns whether it is aborted data, or the marker of a transaction that has no records left. */
     public boolean isObsolete(RecordBatch batch) {
         while (!aborted.isEmpty() && aborted.peek().firstOffset() <= batch.lastOffset()) {
             AbortedTransaction begun = aborted.remove();
@@ -58,7 +58,7 @@ public final class TransactionTracker {
         return batch.isControlBatch() ? isObsoleteMarker(batch) : isAborted(batch);
     }
 
-    /** The aborted transactions whose markers had to stay, since this was last asked. */
+    /** Returns the aborted transactions whose markers were kept since the last call. */
     public List<AbortedTransaction> takeKeptAborts() {
         List<AbortedTransaction> taken = List.copyOf(keptAborts);
         keptAborts.clear();
@@ -81,7 +81,7 @@ public final class TransactionTracker {
     private boolean isObsoleteMarker(RecordBatch batch) {
         Iterator<Record> records = batch.iterator();
         if (!records.hasNext()) {
-            // Left from a marker that was obsolete before.
+            // The empty header of a marker that an earlier compaction has removed.
             return true;
         }
         ControlRecordType type = ControlRecordType.parse(records.next().key());

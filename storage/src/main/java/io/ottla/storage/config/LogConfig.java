@@ -83,12 +83,12 @@ public record LogConfig(
         return new LogConfigBuilder();
     }
 
-    /** Whether the log keeps the last record of every key, so that every record needs one. */
+    /** Whether the log keeps the last record of every key, so that every record needs a key. */
     public boolean isCompacted() {
         return cleanupPolicy.contains(CleanupPolicy.COMPACT);
     }
 
-    /** Age at which a segment is rolled: in a compacted log, records must not wait for compaction in the newest segment for longer than asked for (KIP-354). */
+    /** The age at which a segment is rolled. In a compacted log it is at most {@code max.compaction.lag.ms} (KIP-354). */
     public long longestSegmentMs() {
         return isCompacted() ? Math.min(segmentMs, maxCompactionLagMs) : segmentMs;
     }
@@ -103,7 +103,7 @@ public record LogConfig(
         return cleanupPolicy.contains(CleanupPolicy.DELETE);
     }
 
-    /** Whether a record is acknowledged only when the disk has it. */
+    /** Whether a record is acknowledged only after an fsync: {@code flush.messages=1}. */
     public boolean isDurable() {
         return flushMessages == 1;
     }

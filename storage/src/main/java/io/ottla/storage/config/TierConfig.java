@@ -8,7 +8,7 @@ package io.ottla.storage.config;
  * @param localRetentionMs age at which a copied segment leaves the disk
  * @param localRetentionBytes size of the local log above which copied segments leave the disk
  * @param copyLagMs age at which a segment is copied
- * @param copyLagBytes bytes behind a segment at which it is copied
+ * @param copyLagBytes a segment is copied once this many bytes follow it
  * @param rollMs age at which the active segment is rolled
  */
 public record TierConfig(
@@ -19,6 +19,6 @@ public record TierConfig(
         long copyLagMs,
         long copyLagBytes,
         long rollMs) {
-    /** Of a log that lies on its disk alone. */
+    /** The settings of a log without tiered storage. */
     public static final TierConfig OFF = new TierConfig(false, false, -1, -1, -1, -1, -1);
 }

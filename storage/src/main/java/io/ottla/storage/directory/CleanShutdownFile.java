@@ -5,7 +5,7 @@ import io.ottla.storage.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The marker of a clean shutdown: while it is there, every log was forced to disk and nothing has been written since. */
+/** The marker of a clean shutdown: while it is there, every log was flushed and nothing has been written since. */
 final class CleanShutdownFile {
     static final String NAME = ".kafka_cleanshutdown";
 
@@ -17,7 +17,7 @@ final class CleanShutdownFile {
         AtomicFile.replaceDurably(disk, logDirectory, NAME, CONTENT);
     }
 
-    /** Whether the last shutdown was clean; from now on it was not, until the marker is written again. */
+    /** Returns whether the last shutdown was clean, and durably deletes the marker, so that a crash from now on is detected. */
     static boolean take(Disk disk, Path logDirectory) throws IOException {
         Path marker = logDirectory.resolve(NAME);
         if (!disk.exists(marker)) {

@@ -18,7 +18,7 @@ import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sorts the folders of a log directory that is being opened, and finishes the deletions that were under way. One thread. */
+/** Classifies the folders of a log directory that is being opened, and finishes the deletions that were under way. One thread. */
 final class FolderScan {
     private static final Logger LOG = LoggerFactory.getLogger(FolderScan.class);
 
@@ -101,7 +101,7 @@ final class FolderScan {
         directory.strays().keep(partition.get(), folder);
     }
 
-    /** A log has at least one segment. Only one that was being restarted at a later offset may lack it for a moment. */
+    /** Whether the folder has wrongly lost all segments. A log that crashed while it restarted at a later offset may have none. */
     private boolean lacksSegments(TopicPartition partition, Path folder) throws IOException {
         long start = context.checkpoints().logStart(partition);
         boolean wasEmptied = start > 0 && start >= context.checkpoints().recoveryPoint(partition);

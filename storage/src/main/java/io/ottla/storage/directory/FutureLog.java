@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /**
- * A copy of a partition's log that is being made in another log directory, to take the place of the first when it has everything.
+ * A copy of a partition's log in another log directory. It replaces the original once it has caught up.
  *
  * <pre>
  *   log directory A          log directory B
@@ -44,13 +44,13 @@ public final class FutureLog {
         return log.view();
     }
 
-    /** Whether the copy has everything that this view has. */
+    /** Whether the copy has reached this view's log end offset. */
     public boolean hasAllOf(LogView source) {
         return log.view().logEndOffset() == source.logEndOffset();
     }
 
     /**
-     * Reads what comes next. Empty when there is nothing, or when the view is too old to read it; the log's newest view tells which.
+     * Reads the next batches to copy. Returns empty if there are none, or if the view is outdated; a newer view shows which.
      *
      * @throws StorageException if the log that is copied is damaged or cannot be read
      */
@@ -73,7 +73,7 @@ public final class FutureLog {
     }
 
     /**
-     * Takes note that the log that is copied has been cut: what the copy has from this offset on counts no more.
+     * Truncates the copy to this offset, after a truncation of its source.
      *
      * @throws StorageException if the copy's disk fails
      */
@@ -103,7 +103,7 @@ public final class FutureLog {
     }
 
     /**
-     * Appends what was read. Returns how many bytes: fewer than there were where the disk is full, or where the source was cut meanwhile.
+     * Appends batches from {@link #read}. Returns the bytes appended, which are fewer if the disk is full or the source was truncated.
      *
      * @throws StorageException if the copy's disk fails
      */
@@ -112,14 +112,14 @@ public final class FutureLog {
         return result instanceof Appended appended ? appended.bytes() : 0;
     }
 
-    /** Forces everything copied so far to disk. */
+    /** Flushes everything copied so far. */
     public void flush(long nowMs) {
         FlushTicket ticket = log.prepareFlush(nowMs);
         ticket.force();
         log.flushed(ticket);
     }
 
-    /** The log of the copy, for its directory. */
+    /** The copy's underlying log. */
     public PartitionLog log() {
         return log;
     }

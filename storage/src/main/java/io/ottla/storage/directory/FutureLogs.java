@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class FutureLogs {
     /**
-     * In a folder that was moved: a number above that of the folder that it came from, and where that was. A crash leaves both, and so does a
-     * volume that returns from a snapshot. The one with the higher number has everything. While a log directory is missing, which may have an
-     * older log of the partition, every log that is made or moved gets the time as its number.
+     * The marker file of a moved log. It holds a move number above that of the source folder, and the source's log directory. A crash, or a
+     * volume restored from a snapshot, can leave both folders; the one with the higher number is complete. While a log directory is missing,
+     * it may hold an older log of any partition, so every new or moved log gets the time as its number.
      */
     static final String MOVED = "moved-from";
 
@@ -54,12 +54,12 @@ public final class FutureLogs {
         this.context = context;
     }
 
-    /** The copies found when the directory was opened, until they are begun anew or discarded. */
+    /** The copies found when the directory was opened, until they are restarted or discarded. */
     public List<FoundFuture> found() {
         return List.copyOf(found);
     }
 
-    /** Begins a copy of a partition's log where that begins. */
+    /** Creates an empty copy that starts at the source's local start offset. */
     public FutureLog create(TopicPartition partition, Uuid topicId, LogConfig config, LogView source, long nowMs) {
         Path folder = context.root().resolve(PartitionFolder.futureName(partition));
         try {
@@ -75,38 +75,38 @@ public final class FutureLogs {
         return future;
     }
 
-    /** Begins a copy anew that was found. Its original may have been cut or compacted since, while this directory was absent. */
+    /** Discards a copy that was found, and starts a new one. The source may have been truncated or compacted in the meantime. */
     public FutureLog restart(
             FoundFuture future, TopicPartition partition, LogConfig config, LogView source, long nowMs) {
         discard(future).run();
         return create(partition, future.topicId(), config, source, nowMs);
     }
 
-    /** Gives up a copy: nothing goes on with it, also after a crash; its files go when the deletion is run. */
+    /** Abandons a copy, so that it is not resumed even after a crash. Returns the deletion of its files. */
     public Deletion discard(FutureLog future) {
         open.remove(future);
         future.log().markGone();
         return deletion(future.folder());
     }
 
-    /** Leaves a copy that was found to the caller. */
+    /** Removes a copy from {@link #found}. The caller takes care of its folder. */
     void forget(FoundFuture future) {
         found.remove(future);
     }
 
-    /** Gives up a copy that was found. */
+    /** Abandons a copy that was found, and returns the deletion of its files. */
     public Deletion discard(FoundFuture future) {
         found.remove(future);
         return deletion(future.path());
     }
 
     /**
-     * Makes a copy that has everything the partition's log: from now on this is it, also after a crash. The log that it was copied from stays as it
-     * is, for the caller to {@link LogDirectory#deleteLog delete}. Where this fails, what is here may look like the log after
-     * a crash: the caller goes on with the old one only after {@link #outlive}. On the thread of the log's owner.
+     * Durably makes a complete copy the partition's log. The caller then {@link LogDirectory#deleteLog deletes} the source. If this throws,
+     * the copy may still look like the partition's log after a crash, so call {@link #outlive} before using the source again. Runs on the
+     * thread of the log's owner.
      *
      * @param from the log directory that it was copied from
-     * @param number what {@link #numberAbove(PartitionLog, long)} gave
+     * @param number the move number from {@link #numberAbove(PartitionLog, long)}
      */
     public PartitionLog promote(FutureLog future, PartitionLog current, LogDirectory from, long number, long nowMs) {
         if (!future.hasAllOf(current.view())) {
@@ -143,7 +143,7 @@ public final class FutureLogs {
         return opened;
     }
 
-    /** Says that the log in this directory goes on, and has more than one that was perhaps {@link #promote promoted} in another with this number. */
+    /** Marks this log as newer than a copy with this move number, whose {@link #promote promotion} in the other directory has failed. */
     public void outlive(PartitionLog log, LogDirectory other, long number) {
         try {
             mark(log.directory(), number + 1, other);
@@ -152,7 +152,7 @@ public final class FutureLogs {
         }
     }
 
-    /** A number for a copy of this log of this directory, above that of the log and of any that may be in a directory that is missing. */
+    /** The move number for a copy of this log: above the log's own, and above that of any log in a missing directory. */
     public long numberAbove(PartitionLog log, long nowMs) {
         return numberAbove(number(log.directory()), nowMs);
     }
@@ -161,7 +161,7 @@ public final class FutureLogs {
         return directory.othersMissing() ? Math.max(number + 1, nowMs) : number + 1;
     }
 
-    /** What the folder's log was marked with when it was moved, or made while a directory was missing; 0 is usual. */
+    /** The move number in the folder's marker file; 0 without the file, which is the usual case. */
     long number(Path folder) {
         try {
             return marker(folder).findFirst().map(Long::parseLong).orElse(0L);
@@ -170,7 +170,7 @@ public final class FutureLogs {
         }
     }
 
-    /** Whether the folder's log has taken over from one in that directory. A log that was made anew has not. */
+    /** Whether the folder's log was moved here from the other directory. False for a log that was created here. */
     boolean continuesOneIn(LogDirectory other, Path folder) {
         return marker(folder).skip(1).anyMatch(other.path().toString()::equals);
     }
@@ -190,7 +190,7 @@ public final class FutureLogs {
         AtomicFile.replaceDurably(context.disk(), folder, MOVED, number + "\n" + other.path() + "\n");
     }
 
-    /** Notes a folder of a copy; one that says of no topic is deleted. */
+    /** Registers the folder of a copy, or deletes it if it has no intact topic id. */
     void foundFolder(Path folder, int partition) throws IOException {
         Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
         if (topicId.isPresent()) {
@@ -200,7 +200,7 @@ public final class FutureLogs {
         }
     }
 
-    /** Closes the files of the copies. They stay, so that the next start knows of their moves. */
+    /** Closes the copies. Their folders stay, so that the next start knows of the moves. */
     void close() {
         open.forEach(future -> future.log().abandon());
     }
@@ -209,7 +209,7 @@ public final class FutureLogs {
         return directory.deletionOf(doomed(folder));
     }
 
-    /** The folder under a name that nobody goes on with, if it can be renamed. */
+    /** Renames the folder to {@code *-delete}, so that no start resumes it. Returns the old path if the rename fails. */
     private Path doomed(Path folder) {
         Path doomed = PartitionFolder.deletedFuture(folder);
         try {

@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of a broker's {@code log.dirs}: a folder locked for this instance alone, with a folder for each partition and the checkpoints of all of them.
+ * One of a broker's {@code log.dirs}. It is locked by this instance, and holds a folder for each partition and their checkpoints.
  *
  * <pre>
  * .lock                               held as long as the directory is open
@@ -50,8 +50,8 @@ import org.slf4j.LoggerFactory;
  * topic-0/                            see {@link PartitionLog}
  * </pre>
  *
- * Methods may be called from any thread; opening and deleting of one partition by one thread at a time. A {@link StorageException} means that the
- * log cannot be used; {@link #isFailedBy} tells whether the whole disk failed.
+ * Methods may be called from any thread, but only one thread at a time may open or delete a given partition. A {@link StorageException} means
+ * that the log cannot be used; {@link #isFailedBy} tells whether the whole disk failed.
  */
 public final class LogDirectory implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
@@ -68,7 +68,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Map<TopicPartition, PartitionLog> logs = new ConcurrentHashMap<>();
     private final FutureLogs futures;
     private final StrayLogs strays;
-    // What nobody has checked since a crash: the next start must not believe it, however orderly this one ends.
+    // The logs not recovered since a crash. While there are any, no shutdown is marked as clean.
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> neverFlushed;
@@ -123,7 +123,7 @@ public final class LogDirectory implements AutoCloseable {
         return path;
     }
 
-    /** Sees the calls to its disk that have not returned. */
+    /** Tracks the calls to this directory's disk that have not returned. */
     public DiskWatch watch() {
         return watch;
     }
@@ -138,7 +138,7 @@ public final class LogDirectory implements AutoCloseable {
         return List.copyOf(found.values());
     }
 
-    /** The partitions whose {@code partition.metadata} a power failure tore before their first flush. They were set aside when this was opened. */
+    /** The partitions whose {@code partition.metadata} a power failure tore before their first flush. The opening set them aside. */
     public Set<TopicPartition> neverFlushed() {
         return neverFlushed;
     }
@@ -153,7 +153,7 @@ public final class LogDirectory implements AutoCloseable {
         return SegmentFiles.intactEnd(context.disk(), log.path()).orElse(-1);
     }
 
-    /** Whether this log ended below its recovery point when it was opened, so that flushed records are gone. Told once. */
+    /** Whether this log ended below its recovery point when it was opened, so that flushed records are lost. Returns true only once. */
     public boolean takeShortened(TopicPartition partition) {
         return shortened.remove(partition);
     }
@@ -163,17 +163,17 @@ public final class LogDirectory implements AutoCloseable {
         return futures;
     }
 
-    /** Makes the small appends of its durable logs durable together, once it is started. */
+    /** The write-ahead log that the durable logs of this directory share. It accepts entries once it is started. */
     public WriteAheadLog writeAhead() {
         return context.writeAhead();
     }
 
-    /** The cluster has committed level 5, so new notes and stamps get lasting names (safety rule P5). */
+    /** Call once the cluster has committed level 5. New notes and stamps then get names without {@code .tmp} (safety rule P5). */
     public void useLastingNames() {
         context.names().use();
     }
 
-    /** Migrates the notes of at most so many open logs, after {@link #useLastingNames}. It blocks. One thread at a time. */
+    /** Migrates the notes of at most {@code maxLogs} open logs, after {@link #useLastingNames}. It blocks. One thread at a time. */
     public void migrateNotes(int maxLogs) {
         int left = context.names().areUsed() ? maxLogs : 0;
         for (Iterator<PartitionLog> open = logs.values().iterator(); left > 0 && open.hasNext(); ) {
@@ -181,14 +181,14 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** The logs that nothing claims. */
+    /** The logs in this directory that no replica claims. */
     public StrayLogs strays() {
         return strays;
     }
 
     /**
-     * Another log directory of this node is not there, or has failed: it may come back with older logs of the same partitions. Logs that are made here
-     * or moved here from now on are marked as newer than those, see {@link SecondLogs}.
+     * Reports that another log directory of this node is missing or has failed. It may return with older logs of the same partitions, so logs
+     * that are created or moved here from now on are marked as newer. See {@link SecondLogs}.
      */
     public void othersAreMissing() {
         othersMissing = true;
@@ -199,8 +199,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Whether this failure is the disk's, and not only that of one log. Where the failure does not tell, the disk is asked: a file is written, forced,
-     * read and deleted, which waits for it.
+     * Whether this failure means that the disk has failed, not just one log. If the exception leaves that open, the call blocks to probe the
+     * disk: it writes, fsyncs, reads and deletes a file.
      */
     public boolean isFailedBy(Throwable failure) {
         return DiskErrors.isOfTheDisk(failure) || !works();
@@ -221,14 +221,14 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens a partition's log, after recovery where that is needed, or creates it. Must not be open already. A log of another topic with the same name
-     * is {@link StrayLogs set aside}.
+     * Opens a partition's log, with recovery if needed, or creates it. The log must not be open already. A log with the same name but another
+     * topic id is {@link StrayLogs set aside}.
      */
     public PartitionLog openLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
         return open(partition, topicId, config, false, nowMs);
     }
 
-    /** As {@link #openLog}, but a segment that cannot be read is set aside, and only its readable start stays. For a log that can be copied. */
+    /** Opens a log through recovery, and keeps only the readable start of an unreadable segment. For a log that can be copied again. */
     public PartitionLog salvageLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
         return open(partition, topicId, config, true, nowMs);
     }
@@ -273,13 +273,13 @@ public final class LogDirectory implements AutoCloseable {
         return log;
     }
 
-    /** Deletes a partition: gone at once, also after a crash; its files go when the returned deletion is run. */
+    /** Durably removes a partition by renaming its folder, and returns the deletion of its files. */
     public Deletion deleteLog(PartitionLog log) {
         log.markGone();
         return delete(log.partition(), log.directory());
     }
 
-    /** Deletes a partition that was found but not opened: there is a newer log of it. */
+    /** Deletes a log that was found but not opened, because the partition has a newer log. */
     public Deletion deleteFound(FoundLog stale) {
         if (logs.containsKey(stale.partition())) {
             throw new IllegalStateException(stale.path() + " is open");
@@ -301,13 +301,13 @@ public final class LogDirectory implements AutoCloseable {
         });
     }
 
-    /** Renames a partition that was found, not opened, so that nothing takes it for the partition any more: there is another of that name. */
+    /** Turns a log that was found but not opened into a stray log, because the partition has another log. */
     public void setAside(FoundLog second) {
         takeOut(second);
         strays.keep(second.partition(), second.path());
     }
 
-    /** Forgets a partition that was found and is not open; its folder gets another name. */
+    /** Forgets a log that was found and is not open. The caller renames its folder. */
     void takeOut(FoundLog unclaimed) {
         PartitionLog log = logs.get(unclaimed.partition());
         if (log != null && log.state() == PartitionLog.State.OPEN) {
@@ -323,9 +323,7 @@ public final class LogDirectory implements AutoCloseable {
         checkpoints.forget(partition);
     }
 
-    /**
-     * Writes recovery points, log starts and high watermarks of all logs, forced to disk, and closes files that have not been used since the last time.
-     */
+    /** Durably checkpoints the recovery points, log start offsets and high watermarks, and closes the files unused since the last call. */
     public void checkpoint() {
         try {
             writeCheckpoints();
@@ -343,7 +341,7 @@ public final class LogDirectory implements AutoCloseable {
         context.writeAhead().reclaim();
     }
 
-    /** Keeps the file of the {@link DiskReserve}. To be called about once a second, by one thread at a time. */
+    /** Creates or releases the file of the {@link DiskReserve}. Call about once a second, on one thread at a time. */
     public void tendReserve() {
         if (context.options().keepsReserve()) {
             context.reserve().tend();
@@ -369,7 +367,7 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** Free bytes that the file system keeps from this process. */
+    /** Free bytes that the file system reserves, and that this process cannot use. */
     public long reservedBytes() {
         try {
             return context.disk().reservedBytes(path);
@@ -388,8 +386,8 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /**
-     * Forces all logs to disk, marks the shutdown as clean unless a log failed, was abandoned, or was not checked since a crash, and gives the folder
-     * free.
+     * Flushes and closes all logs, and unlocks the directory. Marks the shutdown as clean, unless a log has failed, was abandoned, or was not
+     * recovered since a crash.
      */
     @Override
     public void close() {
@@ -412,7 +410,7 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** A partition's log is open here. */
+    /** Registers a log that has been opened in this directory. */
     void opened(PartitionLog log) {
         found.put(log.partition(), new FoundLog(log.partition(), log.topicId(), log.directory()));
         logs.put(log.partition(), log);

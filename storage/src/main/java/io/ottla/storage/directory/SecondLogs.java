@@ -21,7 +21,7 @@ public final class SecondLogs {
 
     private SecondLogs() {}
 
-    /** Takes what is there a second time out of these directories, which have just been opened. Returns the deletions of the files. */
+    /** Resolves the duplicates in these directories, which have just been opened. Returns the deletions of their files. */
     public static List<Deletion> remove(List<LogDirectory> directories) {
         Map<TopicIdPartition, List<Found>> byPartition = new HashMap<>();
         for (LogDirectory directory : directories) {

@@ -19,7 +19,10 @@ public final class StoppedLog implements AutoCloseable {
     private final TopicPartition partition;
     private final AutoCloseable lock;
 
-    /** Throws {@link LogDirLockedException} while the node runs, and {@link IllegalArgumentException} for any other folder. */
+    /**
+     * Locks the log directory. Throws {@link LogDirLockedException} while the node runs, and {@link IllegalArgumentException} if the folder
+     * is not a partition's.
+     */
     public StoppedLog(Disk disk, Path folder) throws IOException {
         Path parent = folder.getParent();
         if (parent == null || !disk.exists(folder) || !disk.exists(parent.resolve(LogDirectory.LOCK_FILE))) {

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The logs of a directory that no replica claims. They are renamed, so that nothing takes them for partitions, and kept for a while: the metadata that
- * does not name them may be an older one, restored from a backup, or the folders may have been copied here.
+ * The logs of a directory that no replica claims. They are renamed, so that they are not loaded as partitions. They are kept for a while,
+ * because the metadata may be an old one from a backup, or the folders may have been copied here.
  *
  * <p>Methods may be called from any thread.
  */
@@ -32,8 +32,8 @@ public final class StrayLogs {
     }
 
     /**
-     * Takes a log that was found, and is not open, out of the partitions. Its name tells since when it is unclaimed, see {@link #deleteOlderThan}. One
-     * that holds no records is deleted at once.
+     * Turns a log that was found and is not open into a stray log. Its new name has the time, for {@link #deleteOlderThan}. A log without
+     * records is deleted at once.
      */
     public void setAside(FoundLog unclaimed, long nowMs) {
         directory.takeOut(unclaimed);
@@ -43,7 +43,7 @@ public final class StrayLogs {
                 PartitionFolder.strayName(unclaimed.partition(), Instant.ofEpochMilli(nowMs)));
     }
 
-    /** As {@link #setAside(FoundLog, long)}, of a copy that was on its way here and whose original is not on this node. */
+    /** Turns an unfinished copy into a stray log, because its source is not on this node. */
     public void setAside(FoundFuture unclaimed, long nowMs) {
         directory.futures().forget(unclaimed);
         String name = unclaimed.path().getFileName().toString();
@@ -52,12 +52,12 @@ public final class StrayLogs {
         rename(partition, unclaimed.path(), PartitionFolder.strayName(partition, Instant.ofEpochMilli(nowMs)));
     }
 
-    /** Keeps a log whose topic nobody can tell, or that is there a second time, for as long as nobody removes it. */
+    /** Keeps a duplicate log, or one with an unknown topic id, as a stray log until an operator deletes it. */
     void keep(TopicPartition partition, Path folder) {
         rename(partition, folder, PartitionFolder.strayName(partition));
     }
 
-    /** The folders with committed records that replicas have cut (safety rule R12), in order. Reads no file. */
+    /** The folders with committed records that replicas have truncated (safety rule R12), in order. Reads no file. */
     public List<Path> cutTails() {
         return context.cutTails().stream().sorted().toList();
     }
@@ -101,7 +101,7 @@ public final class StrayLogs {
 
     private void rename(TopicPartition partition, Path folder, String name) {
         try {
-            // What was never flushed was promised to nobody.
+            // A folder without records is deleted. Records that were never flushed were never promised to be durable.
             boolean empty = context.disk().list(folder).stream()
                     .noneMatch(entry ->
                             entry.directory() || (entry.name().endsWith(SegmentFiles.LOG) && entry.bytes() > 0));

@@ -46,7 +46,7 @@ public final class AtomicFile {
         disk.rename(temporary, file);
     }
 
-    /** On a full disk what was written of it would take the last room. */
+    /** Deletes the partial temporary file, which would use up the last space of a full disk. */
     private static void deleteAfter(IOException failure, Disk disk, Path temporary) {
         try {
             disk.delete(temporary);

@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * The only way this module reaches a disk, so that the simulator can put a faulty one in its place.
  *
- * <p>Paths are names only; an implementation need not know the default file system. All methods may be called from any thread. A failure is an
- * {@link IOException}; a full disk is told by {@link DiskErrors#isOutOfSpace}.
+ * <p>Paths are names only; an implementation need not know the default file system. All methods may be called from any thread. A failure is
+ * an {@link IOException}; {@link DiskErrors#isOutOfSpace} recognizes a full disk.
  */
 public interface Disk {
     /** The machine's own file system. */
@@ -58,7 +58,7 @@ public interface Disk {
     /** Makes creations, renames and deletions in this directory survive a power failure. */
     void syncDirectory(Path directory) throws IOException;
 
-    /** Takes an exclusive lock on a file, which is created where missing. Throws {@link LogDirLockedException} when anybody else holds it. */
+    /** Takes an exclusive lock on a file, which is created where missing. Throws {@link LogDirLockedException} if it is already locked. */
     AutoCloseable lock(Path file) throws IOException;
 
     /** Bytes that can still be written. */
@@ -67,7 +67,7 @@ public interface Disk {
     /** The size of the disk in bytes. */
     long totalBytes(Path directory) throws IOException;
 
-    /** Free bytes that the file system keeps from this process. */
+    /** Free bytes that the file system reserves, and that this process cannot use. */
     default long reservedBytes(Path directory) throws IOException {
         return 0;
     }

@@ -23,7 +23,7 @@ public final class DiskErrors {
         return SystemMessages.OF_THIS_MACHINE.saysOutOfSpace(reason(failure));
     }
 
-    /** For work that a full disk may leave undone. */
+    /** Rethrows the failure unless the disk is full. For work that may be skipped on a full disk. */
     public static void throwUnlessOutOfSpace(IOException failure) throws IOException {
         if (!isOutOfSpace(failure)) {
             throw failure;
@@ -46,8 +46,8 @@ public final class DiskErrors {
     }
 
     /**
-     * Whether the failure says by itself that the disk is broken. Wrong contents, a failed read or a missing file do not:
-     * {@code LogDirectory.isFailedBy} asks the disk then.
+     * Whether the exception alone proves that the disk has failed. Wrong contents, a failed read or a missing file do not;
+     * {@code LogDirectory.isFailedBy} then probes the disk.
      */
     public static boolean isOfTheDisk(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -63,7 +63,7 @@ public final class DiskErrors {
 
     private static boolean isOfTheDisk(IOException failure) {
         if (failure instanceof FileSystemException) {
-            // Opening, listing, renaming: that can go wrong for what one file is, too.
+            // An open, list or rename can also fail because of a single file, so only known messages count.
             String reason = reason(failure);
             return BROKEN.stream().anyMatch(reason::contains);
         }
@@ -72,13 +72,13 @@ public final class DiskErrors {
                 && !(failure instanceof EOFException || failure instanceof ReadFailedException);
     }
 
-    /** Whether it is the process that has come to a limit, so that the disk was not even asked. */
+    /** Whether the cause lies in this process and not in the disk: a closed channel, or too many open files. */
     public static boolean isOfTheProcess(IOException failure) {
         return failure instanceof ClosedChannelException
                 || SystemMessages.OF_THIS_MACHINE.saysTooManyOpenFiles(reason(failure));
     }
 
-    /** What the system said, without the file's name, which may say anything. */
+    /** The system's error message in lower case, without the file name, which could contain any words. */
     private static String reason(IOException failure) {
         String reason = failure instanceof FileSystemException named ? named.getReason() : failure.getMessage();
         return String.valueOf(reason).toLowerCase(Locale.ROOT);

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the room that a node needs to free space on a full disk (safety rule R13): for the metadata journal, checkpoints, rolls and deletions.
  * Users' records stop before the reserve. Markers, compaction and the records of the cluster's services may use three quarters of it.
  *
- * <p>Other programs may fill the disk too. For that case a file holds some blocks, which it gives up when they are the last. Thread-safe.
+ * <p>Other programs may fill the disk too. For that case a file holds some blocks, and is deleted when no others are free. Thread-safe.
  */
 public final class DiskReserve {
     /** The file that holds the last blocks. */
@@ -24,7 +24,7 @@ public final class DiskReserve {
     private static final long MOST_FILE_BYTES = 4L << 20;
     private static final long MOST_UNMEASURED_BYTES = 64L << 20;
 
-    /** So many log directories may share a disk, and none takes the reserve between two measurements. */
+    /** Up to this many log directories can share a disk without using up the reserve between two measurements. */
     private static final int SHARERS = 8;
 
     private final Disk disk;
@@ -46,7 +46,7 @@ public final class DiskReserve {
         return Math.min(MOST_BYTES, totalBytes / 40);
     }
 
-    /** Whether these bytes may be appended. If the disk cannot be measured, the write itself will tell. */
+    /** Whether these bytes may be appended. If the disk cannot be measured, returns true and lets the write fail. */
     public boolean admits(int bytes, boolean mayUseReserve) {
         if (unmeasured.addAndGet(-bytes) >= 0) {
             return true;
@@ -54,7 +54,7 @@ public final class DiskReserve {
         try {
             long reserve = bytesOf(disk.totalBytes(directory));
             long left = disk.usableBytes(directory) - bytes;
-            // Some file systems tell no size.
+            // The reserve is 0 on a file system that reports no size.
             unmeasured.set(
                     reserve == 0 ? MOST_UNMEASURED_BYTES : Math.min(MOST_UNMEASURED_BYTES, (left - reserve) / SHARERS));
             return reserve == 0 || left >= (mayUseReserve ? reserve / 4 : reserve);
@@ -65,7 +65,7 @@ public final class DiskReserve {
         }
     }
 
-    /** Gives the file's blocks up if hardly any others are left, and takes them again once there is room. For one thread at a time. */
+    /** Deletes the reserve file if the disk is almost full, and recreates it once there is room. One thread at a time. */
     public void tend() {
         unmeasured.set(0);
         try {
@@ -80,7 +80,7 @@ public final class DiskReserve {
         }
     }
 
-    /** Gives the file's blocks up if hardly any others are left. A directory that is being opened needs some at once. */
+    /** Deletes the reserve file if the disk is almost full. Opening a log directory needs free blocks at once. */
     public void releaseIfNeeded() {
         try {
             if (disk.exists(file)) {
@@ -103,7 +103,7 @@ public final class DiskReserve {
         return needed;
     }
 
-    /** Zeros would take no room on a file system that compresses. */
+    /** Fills the file with random bytes, because zeros take no space on a compressing file system. */
     private void write(int size) throws IOException {
         byte[] noise = new byte[Math.min(size, 64 << 10)];
         SplittableRandom random = new SplittableRandom(size);

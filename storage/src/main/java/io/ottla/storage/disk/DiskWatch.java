@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls to one disk that have not returned (safety rule M11). Reads and writes count on every thread. Forces, renames and the like
- * can take long on a busy disk that works, so they count only on threads that clients wait for.
+ * Tracks the calls to one disk that have not returned (safety rule M11). Reads and writes count on every thread. Fsyncs, renames and the like
+ * can be slow on a healthy but busy disk, so they count only on threads that clients wait for.
  *
- * <p>Calls come from any thread; one thread at a time looks.
+ * <p>Calls come from any thread; one thread at a time calls {@link #look}.
  */
 public final class DiskWatch {
-    /** A call that finds all places taken is not watched. So many others hang then. */
+    /** The most calls that are tracked at once. A further call is not watched, because enough others then show the hang. */
     static final int PLACES = 128;
 
     private static final int UNWATCHED = -1;
@@ -24,7 +24,7 @@ public final class DiskWatch {
     /** A call that has not returned; {@code action} is what it does, such as "reading". */
     public record Waiting(String action, Path file, long waitedMs) {}
 
-    /** Calls to the disk without a result. */
+    /** A disk operation without a result. */
     public interface Change {
         void run() throws IOException;
     }
@@ -45,12 +45,12 @@ public final class DiskWatch {
         }
     }
 
-    /** Clients wait for whatever the calling thread does with a disk, from now on. */
+    /** Marks the calling thread as one that clients wait for, so that all its disk calls are watched from now on. */
     public static void clientsAwaitThisThread() {
         AWAITED.set(true);
     }
 
-    /** Clients wait for this work, whichever thread does it. */
+    /** Runs work that clients wait for, so that all its disk calls are watched on whichever thread it runs. */
     public static void whileClientsWait(Change work) throws IOException {
         boolean before = AWAITED.get();
         AWAITED.set(true);
@@ -61,7 +61,7 @@ public final class DiskWatch {
         }
     }
 
-    /** The call that has waited longest. A call is counted from the look that first sees it, so a pause of the process is no wait. */
+    /** Returns the call that has waited longest. A wait counts from the first look that sees it, so a process pause does not count. */
     public Optional<Waiting> look(long msSinceLastLook) {
         Call longest = null;
         for (int place = 0; place < PLACES; place++) {
@@ -75,7 +75,7 @@ public final class DiskWatch {
         return Optional.ofNullable(longest).map(call -> new Waiting(call.action, call.file, call.waitedMs));
     }
 
-    /** Notes a read or a write. The result is for {@link #end}. */
+    /** Registers a read or a write, and returns its slot for {@link #end}. */
     int begin(String action, Path file) {
         Call call = new Call(action, file);
         // Threads start in different cache lines.
@@ -95,7 +95,7 @@ public final class DiskWatch {
         }
     }
 
-    /** Runs a call that counts only on a thread that clients wait for. */
+    /** Runs a call, and watches it only if clients wait for this thread. */
     <T> T ifAwaited(String action, Path file, Operation<T> operation) throws IOException {
         int place = AWAITED.get() ? begin(action, file) : UNWATCHED;
         try {

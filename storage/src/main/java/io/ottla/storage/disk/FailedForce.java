@@ -6,8 +6,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /**
- * Marks a segment whose fsync has failed. Linux keeps the pages that it could not write, and takes them for written. A recovery would
- * believe them, and no later fsync would store them. The mark needs no fsync, because it has to last only as long as those pages.
+ * Marks a segment whose fsync has failed. Linux keeps the unwritten pages in the page cache, and marks them clean. A recovery would trust
+ * them, and no later fsync would write them. The mark needs no fsync, because it has to last only as long as those pages.
  */
 public final class FailedForce {
     private static final String SEGMENT = ".log";
@@ -32,7 +32,7 @@ public final class FailedForce {
         return name.endsWith(SEGMENT + SUFFIX) || name.endsWith(SEGMENT + SUFFIX + AtomicFile.TEMPORARY);
     }
 
-    /** Writes and forces the marked segment once more, and deletes the mark. */
+    /** Rewrites and fsyncs the marked segment, and deletes the mark. */
     public static void writeAgain(Disk disk, Path mark) throws IOException {
         Path segment = Path.of(mark.toString().substring(0, mark.toString().lastIndexOf(SUFFIX)));
         if (disk.exists(segment)) {
@@ -53,7 +53,7 @@ public final class FailedForce {
         disk.delete(mark);
     }
 
-    /** A block that cannot be read is left to the recovery. */
+    /** Returns no bytes for an unreadable block, which is left to log recovery. */
     private static ByteBuffer read(FileChannel channel, ByteBuffer block, long position) throws IOException {
         try {
             Io.readUpTo(channel, block.clear(), position);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A file that is opened when needed and closed again when it has not been used for a while. Any thread. */
 public final class FileHandle {
-    /** Of a log that is written every few minutes the file stays open, and costs no force beyond those that its topic asks for. */
+    /** Idle sweeps before a written file is fsynced and closed. A log that is written every few minutes thus gets no extra fsync. */
     private static final int SWEEPS_BEFORE_FORCE = 10;
 
     private final FileHandles handles;
@@ -57,12 +57,12 @@ public final class FileHandle {
         return Optional.empty();
     }
 
-    /** As {@link #tryAcquire}, where only a broken machine could have deleted the file. */
+    /** Acquires a file that must exist. Throws {@link StorageException} if it was deleted. */
     public OpenFile acquire() {
         return tryAcquire().orElseThrow(() -> new StorageException(path + ": the file no longer exists"));
     }
 
-    /** As {@link #acquire}, and refuses a file that the node may only read. */
+    /** Acquires a file that must exist and be writable. Throws {@link StorageException} otherwise. */
     public OpenFile acquireToWrite() {
         OpenFile file = acquire();
         if (file.isReadOnly()) {
@@ -78,7 +78,7 @@ public final class FileHandle {
         return file;
     }
 
-    /** Forces what was written through this handle and not forced since, if the file is open. Throws {@link ForceFailedException}. */
+    /** Fsyncs the file if it is open and has unflushed writes. Throws {@link ForceFailedException}. */
     void forceWritten() {
         OpenFile file = current.get();
         if (file == null || !file.isUnforced() || !file.tryRetain()) {
@@ -93,7 +93,7 @@ public final class FileHandle {
         }
     }
 
-    /** Closes the file as soon as nobody uses it; the next use opens it again. */
+    /** Closes the file as soon as its last user releases it. The next use opens it again. */
     public void evict() {
         if (close()) {
             handles.closed(this);
@@ -109,7 +109,7 @@ public final class FileHandle {
         return file != null;
     }
 
-    /** Refuses further use: the file is about to be deleted or renamed. Who holds it now can go on reading. */
+    /** Refuses further use, because the file is about to be deleted or renamed. Current holders can keep reading. */
     public void markGone() {
         gone = true;
         evict();
@@ -123,13 +123,13 @@ public final class FileHandle {
         return current.get() != null;
     }
 
-    /** Whether the file is open, and was found unused so often that it is time to force and close it; to be asked once a sweep. */
+    /** Whether the file is open and has been idle for enough sweeps to be fsynced and closed. Call once per sweep. */
     boolean isLongIdle() {
         OpenFile file = current.get();
         return file != null && file.idleSweeps() >= SWEEPS_BEFORE_FORCE;
     }
 
-    /** Closes the file if it was not used since the last call, and returns whether it is closed. With {@code unforcedToo} false, a file stays open that has not been forced since it was written. */
+    /** Closes the file if unused since the last call, and returns whether it is closed. An unflushed one needs {@code unforcedToo}. */
     boolean evictIfUnused(boolean unforcedToo) {
         OpenFile file = current.get();
         if (file == null) {
@@ -142,7 +142,7 @@ public final class FileHandle {
         return true;
     }
 
-    /** Adds to the file's name; who reads through this handle notices nothing. A file that does not exist gives up its name, too: another may get it. */
+    /** Adds a suffix to the file's name, unnoticed by readers. The path changes even if no file exists, as another may take the name. */
     public synchronized void moveAside(String suffix) throws IOException {
         Path target = path.resolveSibling(path.getFileName() + suffix);
         if (handles.disk().exists(path)) {

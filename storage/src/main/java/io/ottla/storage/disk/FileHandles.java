@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The open files of a log directory: at most so many at a time, the ones unused longest closed first (second-chance order, so that using an open
- * file costs no lock). Files in use beyond the bound stay open until released. Any thread.
+ * A bounded cache of a log directory's open files. It evicts in second-chance order, so that using an open file needs no lock. An evicted
+ * file that is still in use stays open until it is released. Any thread.
  */
 public final class FileHandles {
     /** Bounds the cost of opening a file while nearly all open files have unflushed writes. */
@@ -58,8 +58,8 @@ public final class FileHandles {
     }
 
     /**
-     * Closes what has not been used since the last sweep, so that an idle log holds no open file. One that was written and not forced is forced first,
-     * after some more sweeps: of a file that is open the disk's errors are told, of a closed one they may never be.
+     * Closes the files that were unused since the last sweep, so that an idle log holds no open file. A file with unflushed writes is fsynced
+     * first, after some more sweeps, because the write-back error of a closed file may never be reported.
      *
      * @throws ForceFailedException if the disk fails
      */

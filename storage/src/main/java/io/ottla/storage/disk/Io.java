@@ -48,7 +48,7 @@ public final class Io {
         }
     }
 
-    /** Blocks until the disk has the file. Throws {@link ForceFailedException} for whatever goes wrong, also where there is no room: it is lost. */
+    /** Fsyncs the file. Any failure, also a full disk, throws {@link ForceFailedException}, because the data then counts as lost. */
     public static void force(FileChannel channel, Path file) {
         try {
             channel.force(true);
@@ -57,7 +57,7 @@ public final class Io {
         }
     }
 
-    /** The first so many bytes of a small file; empty if it is missing, shorter or unreadable. */
+    /** The first {@code bytes} bytes of a small file; empty if it is missing, shorter or unreadable. */
     public static Optional<ByteBuffer> tryReadStart(Disk disk, Path file, int bytes) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(bytes);
         if (bytes > 0) {

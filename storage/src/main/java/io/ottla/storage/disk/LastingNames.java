@@ -1,13 +1,13 @@
 package io.ottla.storage.disk;
 
 /**
- * Whether a log directory names its files so that a clean-up of temporary files spares them (safety rule P5). Versions below level 5 read
- * only the temporary names. Thread-safe.
+ * Whether a log directory names its stamps, marks and notes without {@code .tmp}, so that a clean-up of temporary files spares them (safety
+ * rule P5). Versions below level 5 read only the {@code .tmp} names. Thread-safe.
  */
 public final class LastingNames {
     private volatile boolean used;
 
-    /** The cluster has committed level 5. */
+    /** Switches to the names without {@code .tmp}. Call once the cluster has committed level 5. */
     public void use() {
         used = true;
     }
@@ -16,7 +16,7 @@ public final class LastingNames {
         return used;
     }
 
-    /** What the name of a new stamp or mark ends in. */
+    /** The suffix for a new stamp or {@link FailedForce} mark. */
     public String suffix() {
         return used ? "" : AtomicFile.TEMPORARY;
     }

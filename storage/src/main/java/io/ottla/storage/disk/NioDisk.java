@@ -25,8 +25,8 @@ final class NioDisk implements Disk {
     static final NioDisk INSTANCE = new NioDisk();
 
     /**
-     * The files that this process has locked. None of them may be opened a second time: on Linux, closing any handle of a file gives up all locks that the
-     * process has on it.
+     * The files that this process has locked. None may be opened a second time: on Linux, closing any descriptor of a file releases all of
+     * the process's locks on it.
      */
     private static final Set<Object> LOCKED = ConcurrentHashMap.newKeySet();
 
@@ -67,8 +67,7 @@ final class NioDisk implements Disk {
                     attributes.lastModifiedTime().toMillis(),
                     attributes.isDirectory()));
         } catch (NoSuchFileException deletedMeanwhile) {
-            // A deletion on another thread came between the listing and the look at this child: it is no child any
-            // more.
+            // Another thread deleted the child after the listing, so it is skipped.
             return;
         }
     }
@@ -156,12 +155,12 @@ final class NioDisk implements Disk {
         }
     }
 
-    /** What a file is, whatever path leads there; it is created where missing, and an existing one is not opened. */
+    /** An identity that is equal for all paths to the file. Creates a missing file, but does not open an existing one. */
     private static Object identity(Path file) throws IOException {
         try {
             Files.createFile(file);
         } catch (FileAlreadyExistsException usual) {
-            // Nothing has to be made.
+            // The lock file exists from an earlier run.
             return identityOfExisting(file);
         }
         return identityOfExisting(file);

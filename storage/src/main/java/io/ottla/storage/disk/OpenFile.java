@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An open file shared by its users: closed when the last of them, the handle cache among them, has released it. Any thread. */
+/** A reference-counted open file. It is closed when its last user, which may be the handle cache, releases it. Any thread. */
 public final class OpenFile {
     private static final Logger LOG = LoggerFactory.getLogger(OpenFile.class);
 
@@ -38,12 +38,12 @@ public final class OpenFile {
         return readOnly;
     }
 
-    /** Something was written through this file. */
+    /** Marks the file as having unflushed writes. */
     public void written() {
         unforced = true;
     }
 
-    /** Whether something was written since the file was last forced. Closed now, it could lose that without anybody being told. */
+    /** Whether the file has writes since its last fsync. If it were closed now, their write-back error might never be reported. */
     boolean isUnforced() {
         return unforced;
     }
@@ -79,7 +79,7 @@ public final class OpenFile {
         }
     }
 
-    /** Whether it was used since this was last asked. */
+    /** Clears the used flag, and returns whether it was set. */
     boolean clearUsed() {
         boolean was = used;
         used = false;

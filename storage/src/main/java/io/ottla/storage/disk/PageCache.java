@@ -6,8 +6,8 @@ import java.lang.management.PlatformManagedObject;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A guess of how long what was written or read stays in the page cache: until a quarter of the machine's memory has passed through this log directory
- * since. Any thread.
+ * Estimates how long data stays in the page cache: until this log directory has read or written another quarter of the machine's memory. Any
+ * thread.
  */
 public final class PageCache {
     private final AtomicLong passedBytes = new AtomicLong();
@@ -29,17 +29,17 @@ public final class PageCache {
         return new PageCache(memory / 4);
     }
 
-    /** So many bytes have been written or read. Returns how many that makes in all. */
+    /** Adds bytes that were written or read, and returns the running total. */
     long passed(long bytes) {
         return passedBytes.addAndGet(bytes);
     }
 
-    /** Whether what came after so many bytes in all is likely still there. */
+    /** Whether data that entered the cache at this running total is probably still there. */
     boolean keeps(long passedThen) {
         return passedBytes.get() - passedThen <= keptBytes;
     }
 
-    /** Whether that has had half of its time in the cache. */
+    /** Whether data that entered the cache at this running total is more than halfway to its eviction. */
     boolean isHalfGone(long passedThen) {
         return passedBytes.get() - passedThen > keptBytes / 2;
     }

@@ -15,7 +15,7 @@ public final class PageCacheEstimate {
     private volatile long readAt;
     private volatile long doubted = NOTHING;
 
-    /** Everything from this position on was written after so many bytes had passed through the cache. */
+    /** The bytes from {@code position} on were written after the cache's running total had reached {@code passed}. */
     private record Mark(long position, long passed) {
         static final Mark NONE = new Mark(Long.MAX_VALUE, 0);
     }
@@ -24,7 +24,7 @@ public final class PageCacheEstimate {
         this.cache = cache;
     }
 
-    /** This range was written, at the end of the file. Only the segment's writer calls this. */
+    /** Records a write at the end of the file. Only the segment's writer calls this. */
     public void written(int from, int to) {
         long before = cache.passed(to - from) - (to - from);
         if (from < newer.position() || cache.isHalfGone(newer.passed())) {
@@ -33,7 +33,7 @@ public final class PageCacheEstimate {
         }
     }
 
-    /** This range was read. */
+    /** Records that this range was read into the cache. */
     public void read(long from, long to) {
         readAt = cache.passed(to - from);
         readRange = from << Integer.SIZE | to;

@@ -2,17 +2,14 @@ package io.ottla.storage.disk;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The disk failed or holds invalid data: the disk failed or holds what it should not. The log cannot be used any more,
- * see {@code LogDirectory.isFailedBy}.
- */
+/** The disk has failed or holds invalid data. The log can no longer be used; see {@code LogDirectory.isFailedBy}. */
 public class StorageException extends RuntimeException {
-    /** Tells which file, at which position, and what was expected. */
+    /** The message should name the file, the position, and what was expected. */
     public StorageException(String message) {
         super(message);
     }
 
-    /** Tells which file, at which position, and what was expected. */
+    /** The message should name the file, the position, and what was expected. */
     public StorageException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

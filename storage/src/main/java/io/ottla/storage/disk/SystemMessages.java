@@ -13,13 +13,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Understands the system's messages about limits, which Java passes on in the system's language. What a full disk is called there is learned from Linux's
- * {@code /dev/full}, which always is; whether the process has too many open files is also seen by their number.
+ * Recognizes the errors for a full disk and for too many open files, which Java reports in the system's language. It learns the first message
+ * by writing to Linux's {@code /dev/full}, and infers the second from the number of open files.
  */
 final class SystemMessages {
     private static final Path ALWAYS_FULL = Path.of("/dev/full");
 
-    /** Others may have been closed between the failure and the look at their number. */
+    /** The share of the limit that counts as reached. Files may have been closed between the failure and the count. */
     private static final double NEAR = 0.95;
 
     static final SystemMessages OF_THIS_MACHINE = new SystemMessages(
@@ -29,9 +29,9 @@ final class SystemMessages {
     private final BooleanSupplier nearLimitOfFiles;
 
     /**
-     * Understands messages, all in lower case.
+     * The messages to classify must be in lower case.
      *
-     * @param fullDisk what the system says of a full disk
+     * @param fullDisk the system's message for a full disk
      * @param nearLimitOfFiles whether the process has about as many open files as it may
      */
     SystemMessages(String fullDisk, BooleanSupplier nearLimitOfFiles) {
@@ -46,7 +46,7 @@ final class SystemMessages {
                 || reason.contains("quota");
     }
 
-    /** A message that is not understood is believed to be this one where there are so many that it may be. */
+    /** A message in an unknown language counts as this error if the process is near its limit of open files. */
     boolean saysTooManyOpenFiles(String reason) {
         return reason.contains("too many open files") || (!isEnglish(reason) && nearLimitOfFiles.getAsBoolean());
     }

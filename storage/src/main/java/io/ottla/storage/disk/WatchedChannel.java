@@ -9,7 +9,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Path;
 
-/** A file whose calls a {@link DiskWatch} sees. Of the reads and writes it sees those at a position: logs use no others. */
+/** A channel whose calls a {@link DiskWatch} tracks. Only positional reads and writes are tracked, because logs use no others. */
 final class WatchedChannel extends FileChannel {
     private final FileChannel channel;
     private final Path file;
@@ -23,7 +23,7 @@ final class WatchedChannel extends FileChannel {
         this.watch = disk.watch();
     }
 
-    /** The system's own channel behind this one, watched or not. */
+    /** Returns the underlying system channel, or the argument if it is not watched. */
     static FileChannel unwatched(FileChannel channel) {
         return channel instanceof WatchedChannel watched ? watched.channel : channel;
     }

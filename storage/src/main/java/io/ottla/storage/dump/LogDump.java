@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.apache.kafka.common.record.internal.CompressionType;
 
 /**
- * Prints the files of a partition's folder, one line for each batch or entry: what {@code ottla log dump} shows. Reads only, so it may look at a log
- * in use; one thread.
+ * Prints the files of a partition's folder for {@code ottla log dump}, one line for each batch or entry. It only reads, so the log may be in
+ * use. One thread.
  */
 public final class LogDump {
     private final Disk disk;
@@ -29,8 +29,8 @@ public final class LogDump {
     }
 
     /**
-     * Prints a file, whose kind its name tells: {@code .log}, {@code .index}, {@code .timeindex}, {@code .txnindex}, {@code .snapshot}, a checkpoint or a write-ahead file.
-     * Throws {@link IOException} when it cannot be read, {@link IllegalArgumentException} when it is of another kind.
+     * Prints a file according to its name: {@code .log}, {@code .index}, {@code .timeindex}, {@code .txnindex}, {@code .snapshot}, a
+     * checkpoint or a write-ahead file. Throws {@link IOException} if it is unreadable, and {@link IllegalArgumentException} for other files.
      */
     public void dump(Path file, Appendable out) throws IOException {
         String name = String.valueOf(file.getFileName());

@@ -10,7 +10,7 @@ final class ProducerEntry {
     int coordinatorEpoch = -1;
     long lastTimestampMs = -1;
 
-    /** When this node last appended for it; 0 if it was loaded. */
+    /** When this node last appended a batch of the producer; 0 if the entry was loaded from disk. */
     long seenMs;
 
     long transactionStart = NO_TRANSACTION;

@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Kafka's {@code .snapshot} files, with an entry for each batch that is remembered of a producer, the oldest first: whatever a producer with five
- * requests in flight sends again is recognised after a restart too. Kafka writes an entry for the last batch alone; where it reads several of one
- * producer, the last one counts.
+ * Kafka's {@code .snapshot} format, with one entry for each remembered batch of a producer, the oldest first. So retries of all five requests
+ * in flight are recognised after a restart. Kafka writes only the last batch's entry; if it reads several of one producer, it uses the last.
  *
  * <pre>
  * version=1 (2) | crc of what follows (4) | count (4) | { producer id (8) | epoch (2) | last sequence (4) | last offset (8)

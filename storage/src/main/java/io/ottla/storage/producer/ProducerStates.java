@@ -17,33 +17,33 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * All producers of one partition, and the transactions that hold back its last stable offset. Checks first, changes when the batch is in the log;
- * pure, without clock or disk. One thread.
+ * All producers of one partition, and the transactions that hold back its last stable offset. The caller checks a batch before the write, and
+ * appends it here afterwards. Pure. One thread.
  *
- * <p>Bounded: beyond {@code maxProducers} the producer silent longest and in no transaction is forgotten, as it would be by expiration.
+ * <p>Beyond {@code maxProducers}, the longest idle producer without an open transaction is forgotten, as if it had expired.
  */
 public final class ProducerStates {
     private static final SequenceCheck ACCEPTED = new Accepted();
 
     private final int maxProducers;
-    // In the order of last use, the one silent longest first.
+    // In access order: the producer that has been idle longest comes first.
     private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>(16, 0.75f, true);
     private final OpenTransactions transactions = new OpenTransactions();
     private long loadedMs;
     private long nowMs;
 
-    /** No producers yet. */
+    /** Creates an empty state for at most this many producers. */
     public ProducerStates(int maxProducers) {
         this.maxProducers = maxProducers;
     }
 
-    /** What is appended from here on comes at this time of the day. */
+    /** Sets the wall-clock time of the appends that follow. */
     public void setTime(long timeMs) {
         loadedMs = loadedMs == 0 ? timeMs : loadedMs;
         nowMs = timeMs;
     }
 
-    /** The time of the day at the last append. */
+    /** The wall-clock time from the last {@link #setTime}. */
     public long nowMs() {
         return nowMs;
     }
@@ -100,7 +100,7 @@ public final class ProducerStates {
         return ACCEPTED;
     }
 
-    /** Whether a leader may append this marker. One that comes again, when nothing is open, changes nothing and is let in. */
+    /** Whether a leader may append this marker. A repeated marker without an open transaction is harmless, and is accepted. */
     public SequenceCheck check(TransactionMarker marker, AppendOrigin origin) {
         ProducerEntry entry = producers.get(marker.producerId());
         if (entry == null) {
@@ -164,7 +164,7 @@ public final class ProducerStates {
         return transactions.firstUnstable(highWatermark);
     }
 
-    /** Forgets producers that were silent for so long, except those in a transaction. One that writes old timestamps is not silent. */
+    /** Forgets idle producers without an open transaction. A recent append keeps a producer even if its timestamps are old. */
     public void expire(long nowMs, long expirationMs) {
         producers
                 .values()
@@ -178,7 +178,7 @@ public final class ProducerStates {
         return entry != null && entry.inTransaction() && entry.epoch == epoch;
     }
 
-    /** Whether any producer is known. */
+    /** Whether no producer is known. */
     public boolean isEmpty() {
         return producers.isEmpty();
     }
@@ -197,7 +197,7 @@ public final class ProducerStates {
         return open;
     }
 
-    /** Where each producer's last epoch and sequence number stand in the log. */
+    /** The last entry of each producer, by producer id. Compaction must keep those batches. */
     public Map<Long, LastOfProducer> last() {
         Map<Long, LastOfProducer> last = new HashMap<>();
         producers.values().forEach(entry -> last.put(entry.producerId, entry.last()));
@@ -209,7 +209,7 @@ public final class ProducerStates {
         return ProducerSnapshot.write(producers.values());
     }
 
-    /** Starts from the content of a snapshot file; false, and nothing changed, when it is damaged. */
+    /** Loads the content of a snapshot file. Returns false, and changes nothing, if it is damaged. */
     public boolean restore(ByteBuffer snapshot) {
         Optional<List<ProducerEntry>> entries = ProducerSnapshot.read(snapshot);
         entries.ifPresent(this::restore);
@@ -238,7 +238,7 @@ public final class ProducerStates {
         return entry;
     }
 
-    /** Returns false if all are in a transaction. */
+    /** Forgets the longest idle producer without an open transaction. Returns false if there is none. */
     public boolean forgetOldest() {
         for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
             if (!oldestFirst.next().inTransaction()) {
@@ -249,7 +249,7 @@ public final class ProducerStates {
         return false;
     }
 
-    /** Goes by the node's time where that is known, because a busy producer may write old timestamps. */
+    /** Forgets idle producers outside transactions. Uses the append time where known, as a busy producer may write old timestamps. */
     public void forgetSilent(long silenceMs) {
         for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
             ProducerEntry entry = oldestFirst.next();
@@ -262,7 +262,7 @@ public final class ProducerStates {
         }
     }
 
-    /** Its first batch has failed for a moment and comes again: once this one were in the log, that could never be. */
+    /** The producer's first batch has failed and will be retried. Accepting this later batch would make that retry out of order. */
     private static SequenceCheck refusedFirst(SequencedBatch batch) {
         return new Refused(
                 Rejection.OUT_OF_ORDER_SEQUENCE,

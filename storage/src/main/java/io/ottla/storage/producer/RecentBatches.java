@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 final class RecentBatches {
     static final int CAPACITY = 5;
 
-    /** Sequence numbers wrap at 2^31: further back, an old one cannot be told from one that is yet to come. */
+    /** Sequence numbers wrap at 2^31. Further back than this, an old number cannot be distinguished from a future one. */
     private static final long LONGEST_ROW = 1L << 30;
 
     private final int[] lastSequences = new int[CAPACITY];
@@ -19,7 +19,7 @@ final class RecentBatches {
     private int oldest;
     private int count;
 
-    /** How many sequence numbers were stored without a gap, up to that of the newest record. */
+    /** The length of the gapless sequence range that ends at the newest record. */
     private long row;
 
     void clear() {
@@ -68,8 +68,8 @@ final class RecentBatches {
     }
 
     /**
-     * Whether a batch with these sequence numbers was stored before those that are remembered. Within one epoch only the next number is ever taken, so
-     * that everything in the row is in the log.
+     * Whether a batch with these sequence numbers was stored before the remembered batches. An epoch accepts only consecutive numbers, so
+     * every number in the gapless range is in the log.
      */
     boolean storedEarlier(int firstSequence, int lastSequence) {
         if (count == 0 || lastSequences[newest()] < 0) {
@@ -80,7 +80,7 @@ final class RecentBatches {
         return behind(newest, lastSequence) > backToOldest && behind(newest, firstSequence) < row;
     }
 
-    /** The first offset that is remembered. */
+    /** The base offset of the oldest remembered batch. */
     long startOffset() {
         int slot = slot(0);
         return lastOffsets[slot] - offsetDeltas[slot];
@@ -117,7 +117,7 @@ final class RecentBatches {
         return behind(lastSequence, offsetDelta);
     }
 
-    /** How far the second number is behind the first one. */
+    /** The difference {@code sequence - earlier}, modulo 2^31. */
     private static int behind(int sequence, int earlier) {
         return (sequence - earlier) & Integer.MAX_VALUE;
     }

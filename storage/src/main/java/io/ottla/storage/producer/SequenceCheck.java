@@ -4,11 +4,11 @@ import io.ottla.storage.append.Rejection;
 
 /** Whether a producer's batch may be appended. */
 public sealed interface SequenceCheck {
-    /** It continues what the producer wrote. */
+    /** The batch may be appended. */
     record Accepted() implements SequenceCheck {}
 
     /**
-     * It was appended before.
+     * The batch was appended before, and its offsets are remembered.
      *
      * @param baseOffset first offset it got then
      * @param lastOffset last offset it got then
@@ -17,12 +17,12 @@ public sealed interface SequenceCheck {
     record Duplicate(long baseOffset, long lastOffset, long timestampMs) implements SequenceCheck {}
 
     /**
-     * It was appended before, so long ago that it is not remembered as what.
+     * The batch was appended so long ago that its offsets are no longer remembered.
      *
-     * @param below all of it is below this offset
+     * @param below the original batch lies below this offset
      */
     record Repeated(long below) implements SequenceCheck {}
 
-    /** It contradicts what the producer wrote. */
+    /** The batch contradicts the producer's sequence number, epoch or open transaction. */
     record Refused(Rejection reason, String message) implements SequenceCheck {}
 }

@@ -4,15 +4,15 @@ package io.ottla.storage.recovery;
  * A part of a log as a survey has found it. The ranges of a log follow each other without a gap.
  *
  * @param segment the base offset of the segment that has the bytes {@code [start, end)}
- * @param to the offset behind the range; {@link #OPEN_END} if nothing tells it
+ * @param to the offset after the range; {@link #OPEN_END} if it is unknown
  */
 public record Range(long segment, int start, int end, long from, long to, Finding finding, Note note) {
-    /** Nothing tells which offsets the bytes behind the last intact batch of a log have held. */
+    /** The end offset of the bytes after a log's last intact batch, whose offsets are unknown. */
     public static final long OPEN_END = Long.MAX_VALUE;
 
     /** What the segment files show. */
     public enum Finding {
-        /** Batches that were read and are right, or that need not be read. */
+        /** Batches that were read and are intact, or that are trusted without a read. */
         INTACT,
         /** The offsets between the log's start and its first segment. */
         MISSING_START,

@@ -11,7 +11,7 @@ import io.ottla.storage.recovery.Trust.Place;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a start does with one range. Exactly one case fits each combination of a finding, a note and a place. */
+/** What recovery does with one range. Exactly one case fits each combination of a finding, a note and a place. */
 public enum RecoveryCase {
     INTACT(Result.RECORDS, Bytes.STAY),
     NOTED_GAP(Result.GAP, Bytes.STAY),
@@ -76,7 +76,7 @@ public enum RecoveryCase {
         } else if (place == Place.BEHIND_END || finding == Finding.OVERLAP) {
             return this == BEHIND_END;
         }
-        // No power failure explains a loss here, and the records behind it may be the last copies.
+        // A power failure cannot explain a loss in a durable range, and the later records may be the last copies.
         boolean durable = place == FLUSHED || note == Note.HOLE;
         boolean assumed = place == FLUSHED && note == Note.UNSURE;
         boolean wasFlushed = place == FLUSHED || place == PARTLY_FLUSHED;

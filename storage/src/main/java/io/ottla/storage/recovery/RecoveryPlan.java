@@ -11,10 +11,10 @@ import java.util.List;
  * @param endOffset where the recovered log ends
  */
 public record RecoveryPlan(List<Step> steps, long endOffset) {
-    /** A range and what the start does with it. */
+    /** A range and what recovery does with it. */
     public record Step(Range range, RecoveryCase of) {}
 
-    /** Plans for at least one range. */
+    /** Gives each range its case. The list must not be empty. */
     public static RecoveryPlan of(List<Range> ranges, Trust trust) {
         List<Step> steps = new ArrayList<>();
         Range last = ranges.get(0);
@@ -33,7 +33,7 @@ public record RecoveryPlan(List<Step> steps, long endOffset) {
             }
         }
         if (end < leastEnd) {
-            // A shorter log would pass for whole.
+            // Add a hole up to the known end, because a shorter log would look intact.
             steps.add(step(
                     new Range(last.segment(), 0, 0, end, leastEnd, Range.Finding.MISSING, Range.Note.HOLE),
                     Place.UNFLUSHED));
@@ -52,7 +52,7 @@ public record RecoveryPlan(List<Step> steps, long endOffset) {
         return new Step(range, RecoveryCase.of(range.finding(), range.note(), place));
     }
 
-    /** The ranges with this result that have offsets. */
+    /** The ranges with this result that contain at least one offset. */
     public List<Range> ranges(Result result) {
         return steps.stream()
                 .filter(step -> step.of().result() == result

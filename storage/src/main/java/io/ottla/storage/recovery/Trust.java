@@ -4,13 +4,13 @@ package io.ottla.storage.recovery;
  * How far a log is known to have reached before this start.
  *
  * @param logStart the records below were deleted on purpose
- * @param flushedTo no power failure can explain damage below; the largest long after a clean shutdown
+ * @param flushedTo a power failure cannot explain damage below this offset; {@code Long.MAX_VALUE} after a clean shutdown
  * @param committedTo the records below may have been acknowledged
  * @param reachedTo a checkpoint shows that the log has had the offsets below
  * @param lastHoleEnd where the last hole in the notes ends; 0 without one
  */
 public record Trust(long logStart, long flushedTo, long committedTo, long reachedTo, long lastHoleEnd) {
-    /** Where a range lies. */
+    /** Where a range lies relative to the log's checkpoints. */
     public enum Place {
         /** All of it was flushed. */
         FLUSHED,
@@ -31,7 +31,7 @@ public record Trust(long logStart, long flushedTo, long committedTo, long reache
             boolean clean, long logStart, long recoveryPoint, long highWatermark, long cleanedTo, long lastHoleEnd) {
         // Compaction flushes what it reads, so its checkpoint counts if the recovery point was lost or lowered.
         long flushedTo = clean ? Long.MAX_VALUE : Math.max(recoveryPoint, cleanedTo);
-        // A flush leaves the recovery point one below its end while the indexes are not forced.
+        // A flush leaves the recovery point one below its end while the indexes are not fsynced.
         long reachedTo = Math.max(recoveryPoint + 1, Math.max(highWatermark, cleanedTo));
         boolean lostCheckpoint = clean && recoveryPoint == 0;
         return new Trust(logStart, flushedTo, highWatermark, lostCheckpoint ? Long.MAX_VALUE : reachedTo, lastHoleEnd);
