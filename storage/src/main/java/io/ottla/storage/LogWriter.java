@@ -13,7 +13,7 @@ final class LogWriter {
 
     LogWriter(LogState log) {
         this.log = log;
-        this.ofService = ServiceTopics.isOne(log.partition.topic());
+        this.ofService = ServiceTopics.isServiceTopic(log.partition.topic());
     }
 
     /** Writes a chunk and updates the log's state. If the disk is full, undoes the write and returns false. */

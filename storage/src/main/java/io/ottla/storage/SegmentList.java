@@ -51,11 +51,6 @@ final class SegmentList {
         segments.add(segment);
     }
 
-    void insertAfter(int index, List<Segment> more) {
-        segments.addAll(index + 1, more);
-        sealedViews = viewSealed();
-    }
-
     /** Takes the oldest segments, never the active one, out of the log. */
     List<Segment> removeFirst(int count) {
         sealedViews = Arrays.copyOfRange(sealedViews, count, sealedViews.length);

@@ -16,7 +16,7 @@ public record SlicedBatch(
         int position,
         int size) {
     /** Whether some of its offsets have no record, as after compaction. */
-    public boolean hasHoles() {
+    public boolean hasGaps() {
         return recordCount <= lastOffset - baseOffset;
     }
 }

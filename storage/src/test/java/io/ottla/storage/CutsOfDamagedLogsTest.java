@@ -119,7 +119,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         directory = Fixture.directory(disk);
         disk.setUnreadable(file(30, SegmentFiles.LOG), 0, Integer.MAX_VALUE);
 
-        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+        log = directory.openLogWithoutUnreadable(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
         reopen();
 
         assertThat(log.view().holes()).containsExactly(new Hole.MissingRange(30, END, 30));
@@ -217,7 +217,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         directory = Fixture.directory(disk);
         disk.setUnreadable(file(10, SegmentFiles.LOG), 0, Integer.MAX_VALUE);
 
-        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+        log = directory.openLogWithoutUnreadable(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
 
         assertServesAllBut(offset -> offset >= 10 && offset < 20);
         assertThat(disk.files().stream()
@@ -233,7 +233,7 @@ class CutsOfDamagedLogsTest extends DamagedLogFixture {
         disk.setUnreadable(file(30, SegmentFiles.LOG), position(33) + 65, position(33) + 66);
         assertThatThrownBy(this::reopen).hasRootCauseMessage("Input/output error");
 
-        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+        log = directory.openLogWithoutUnreadable(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
 
         assertServesAllBut(offset -> offset == 33);
     }

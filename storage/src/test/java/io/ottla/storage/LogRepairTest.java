@@ -111,7 +111,7 @@ class LogRepairTest extends DamagedLogFixture {
         assertThatThrownBy(() -> Fixture.open(directory, log.config())).hasStackTraceContaining(name);
         disk.beforeNext(FileAccess.READ, name, failure("Input/output error"));
 
-        log = directory.salvageLog(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
+        log = directory.openLogWithoutUnreadable(Fixture.PARTITION, Fixture.TOPIC_ID, log.config(), NOW);
 
         assertThat(log.view().epochOf(17)).isPresent();
         assertWhole();

@@ -101,7 +101,8 @@ class RecoveryExamplesTest extends DamagedLogFixture {
     }
 
     private void cut(long segment, int bytes) {
-        disk.setContent(file(segment, SegmentFiles.LOG), Arrays.copyOf(disk.content(file(segment, SegmentFiles.LOG)), bytes));
+        disk.setContent(
+                file(segment, SegmentFiles.LOG), Arrays.copyOf(disk.content(file(segment, SegmentFiles.LOG)), bytes));
     }
 
     private void deleteSegment(long base) throws IOException {
@@ -113,9 +114,12 @@ class RecoveryExamplesTest extends DamagedLogFixture {
     private String start() {
         reopen();
         LogView view = log.view();
-        boolean hasStray = disk.files().stream().anyMatch(file -> file.getParent().toString().endsWith("-stray"));
+        boolean hasStray = disk.files().stream()
+                .anyMatch(file -> file.getParent().toString().endsWith("-stray"));
         return view.logStartOffset() + " to " + view.logEndOffset() + ", holes "
-                + view.holes().stream().map(hole -> hole.from() + " to " + hole.to()).toList()
+                + view.holes().stream()
+                        .map(hole -> hole.from() + " to " + hole.to())
+                        .toList()
                 + (hasStray ? ", set aside" : "");
     }
 }

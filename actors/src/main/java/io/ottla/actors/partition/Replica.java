@@ -78,7 +78,7 @@ record Replica(
     }
 
     private boolean isOfService() {
-        return ServiceTopics.isOne(handle.id().topic());
+        return ServiceTopics.isServiceTopic(handle.id().topic());
     }
 
     /** Reports the directory as full if that is why the append was refused. Returns the result. */
@@ -105,7 +105,7 @@ record Replica(
         LogDirectory directory = home().directory();
         TopicIdPartition id = handle.id();
         return salvages
-                ? directory.salvageLog(id.topicPartition(), id.topicId(), config, nowMs())
+                ? directory.openLogWithoutUnreadable(id.topicPartition(), id.topicId(), config, nowMs())
                 : directory.openLog(id.topicPartition(), id.topicId(), config, nowMs());
     }
 

@@ -180,7 +180,7 @@ final class RecordPicker {
                 if (selection.isFull() && (deliverable || !selection.endsBefore(batch.baseOffset()))) {
                     return false;
                 }
-                boolean byRecord = demand.exact() && deliverable && batch.hasHoles();
+                boolean byRecord = demand.exact() && deliverable && batch.hasGaps();
                 boolean chosen = byRecord
                         ? CompactedBatch.offer(selection, batch, slice.copyOf(batch))
                         : selection.offer(batch.baseOffset(), batch.lastOffset(), deliverable);

@@ -7,7 +7,7 @@ public final class ServiceTopics {
     private ServiceTopics() {}
 
     /** Whether the topic holds the state of the coordinators, the registry, the REST proxy or links. */
-    public static boolean isOne(String topic) {
+    public static boolean isServiceTopic(String topic) {
         return topic.startsWith("_")
                 && (Topic.isInternal(topic) || topic.equals("_schemas") || topic.startsWith("_ottla_"));
     }

@@ -229,7 +229,7 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     /** Opens a log through recovery, and keeps only the readable start of an unreadable segment. For a log that can be copied again. */
-    public PartitionLog salvageLog(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
+    public PartitionLog openLogWithoutUnreadable(TopicPartition partition, Uuid topicId, LogConfig config, long nowMs) {
         return open(partition, topicId, config, true, nowMs);
     }
 

@@ -25,7 +25,7 @@ public final class Balancer {
     private MetadataImage observed = MetadataImage.EMPTY;
 
     /** Whether the last round found partitions to heal. If so, a change of placement needs a new round, or the status would be stale. */
-    private boolean hadPatients;
+    private boolean wasHealing;
 
     /** Notes changes of brokers and new orders. Call it for every change of the metadata; it visits only the brokers. */
     public void follow(MetadataImage image, long nowMs) {
@@ -47,7 +47,7 @@ public final class Balancer {
         memory.absences = now;
         memory.votes = votes;
         observed = image;
-        return changed || (placed && (hadPatients || HealingGoal.hasWork(image, now)));
+        return changed || (placed && (wasHealing || HealingGoal.hasWork(image, now)));
     }
 
     /** Records the moves of a round that the metadata writer has begun, and starts their cooldowns. */
@@ -80,7 +80,7 @@ public final class Balancer {
         }
         ClusterModel.Silences silences = new ClusterModel.Silences(older, overdue(image, current.keySet(), nowMs));
         RoundDraft draft = new RoundDraft(new ClusterModel(image, current, silences, settings), memory, nowMs);
-        hadPatients = draft.hasPatients();
+        wasHealing = draft.isHealing();
         return draft.decide();
     }
 

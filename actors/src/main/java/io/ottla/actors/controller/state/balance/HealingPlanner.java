@@ -49,7 +49,7 @@ final class HealingPlanner {
         for (int id : original) {
             present += roster.isStaying(id) || image.isr().contains(id) ? 1 : 0;
         }
-        return ServiceTopics.isOne(partition.topic.name()) || (present == 1 && original.size() > 2);
+        return ServiceTopics.isServiceTopic(partition.topic.name()) || (present == 1 && original.size() > 2);
     }
 
     /** Whether healing or a decommission is reassigning the partition, or has planned a step for it in this round. */

@@ -41,7 +41,7 @@ final class RoundDraft {
         status = new StatusDraft(cluster);
     }
 
-    boolean hasPatients() {
+    boolean isHealing() {
         return !repairs.planners.isEmpty();
     }
 

@@ -58,7 +58,7 @@ record LeaderElection(
                 .map(leader -> new Elected(leader, Ground.IN_SYNC))
                 .or(() -> first(replicas, elr, active).map(leader -> new Elected(leader, Ground.ELIGIBLE)))
                 .or(() -> lastKnown(active))
-                .or(() -> unclean ? anybody(active.and(fallback)) : Optional.empty());
+                .or(() -> unclean ? electUncleanly(active.and(fallback)) : Optional.empty());
     }
 
     /**
@@ -83,7 +83,7 @@ record LeaderElection(
      * an {@link #incomplete} one, which may lack all. An incomplete replica counts again if it has records of a later leader epoch than all
      * the others.
      */
-    private Optional<Elected> anybody(IntPredicate active) {
+    private Optional<Elected> electUncleanly(IntPredicate active) {
         LogComparison known = logs.get();
         List<Integer> usable = usable(active, known);
         if (usable.size() > 1 && usable.stream().anyMatch(known.awaited()::contains)) {

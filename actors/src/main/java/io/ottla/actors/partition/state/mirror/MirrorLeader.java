@@ -121,7 +121,7 @@ public final class MirrorLeader {
 
     private void copy(SourceAnswer.Batches answer, FetchFrom position, long nowMs) {
         SourceBatches batches = SourceBatches.inspect(answer, position);
-        if (batches.hasHoles() && lag.mayMissTombstones(log.config(), nowMs)) {
+        if (batches.hasGaps() && lag.mayMissTombstones(log.config(), nowMs)) {
             align(Alignment.stale(lag.sourceEnd()), false, nowMs);
             return;
         }

@@ -12,10 +12,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
  *
  * @param usable whole batches below the source's high watermark (safety rule L6)
  * @param lastEpoch the highest leader epoch in them or in the log
- * @param hasHoles whether records are missing between or within them
+ * @param hasGaps whether records are missing between or within them
  * @param fault what is wrong with the batch after them
  */
-record SourceBatches(MemoryRecords usable, int lastEpoch, boolean hasHoles, Optional<String> fault) {
+record SourceBatches(MemoryRecords usable, int lastEpoch, boolean hasGaps, Optional<String> fault) {
     /** A higher epoch would leave the partition too few epochs of its own. */
     static final int MAX_EPOCH = 1 << 30;
 
