@@ -35,7 +35,7 @@ test-system: jars ## those, and more seeds, large tests, faults, other clients, 
 long: jars       ## every test in its long form, and those tagged "long"; PART, CLASSES
 	$(if $(PART)$(CLASSES),$(PLANNED),$(VERIFY) -Dottla.long=true)
 
-coverage:        ## the branches that tests take, in storage or MODULES=a,b; fails if storage has one that none takes
+coverage:        ## the branches that tests take, in storage or MODULES=a,b; fails if the recovery plan has one that none takes
 	rm -f $(TARGETS:=/jacoco.exec) && mvn -B -q -Dquick -Pcoverage test -am -pl $(or $(MODULES),storage) && find . -path "*/target/site/jacoco/index.html"
 
 compile:

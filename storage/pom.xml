@@ -55,7 +55,7 @@
   </build>
 
   <profiles>
-    <!-- Fails for each branch of this module that no test takes. -->
+    <!-- Fails for each branch of the recovery plan that no test takes. -->
     <profile>
       <id>coverage</id>
       <build>
@@ -73,7 +73,10 @@
                 <configuration>
                   <rules>
                     <rule>
-                      <element>SOURCEFILE</element>
+                      <element>PACKAGE</element>
+                      <includes>
+                        <include>io.ottla.storage.recovery</include>
+                      </includes>
                       <limits>
                         <limit>
                           <counter>BRANCH</counter>

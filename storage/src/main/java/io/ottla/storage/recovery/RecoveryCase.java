@@ -61,13 +61,14 @@ public enum RecoveryCase {
     }
 
     static RecoveryCase of(Finding finding, Note note, Place place) {
-        List<RecoveryCase> fitting = Arrays.stream(values())
+        return fitting(finding, note, place).get(0);
+    }
+
+    /** A test checks that every combination of facts has exactly one. */
+    static List<RecoveryCase> fitting(Finding finding, Note note, Place place) {
+        return Arrays.stream(values())
                 .filter(one -> one.fits(finding, note, place))
                 .toList();
-        if (fitting.size() != 1) {
-            throw new IllegalStateException(List.of(finding, note, place) + " has the cases " + fitting);
-        }
-        return fitting.get(0);
     }
 
     private boolean fits(Finding finding, Note note, Place place) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RecoveryPlanTest {
     private record Facts(Finding finding, Note note, Place place) {
-        /** Throws unless exactly one case fits. */
         RecoveryCase decided() {
             return RecoveryCase.of(finding, note, place);
         }
@@ -39,6 +38,9 @@ class RecoveryPlanTest {
 
     @Test
     void eachCombinationOfFactsHasExactlyOneCaseAndEachCaseIsUsed() {
+        assertThat(allFacts())
+                .allSatisfy(facts -> assertThat(RecoveryCase.fitting(facts.finding(), facts.note(), facts.place()))
+                        .hasSize(1));
         assertThat(allFacts().stream().map(Facts::decided).distinct()).containsExactlyInAnyOrder(RecoveryCase.values());
     }
 
@@ -98,6 +100,17 @@ class RecoveryPlanTest {
         RecoveryPlan plan = RecoveryPlan.of(ranges, Trust.of(true, 0, 0, 0, 0, 0));
 
         assertThat(plan.has(RecoveryCase.DAMAGED_TAIL)).isTrue();
+        assertThat(plan.ranges(Result.HOLE)).isEmpty();
+    }
+
+    @Test
+    void damagedBytesBetweenTwoConsecutiveOffsetsAreNoHole() {
+        List<Range> ranges =
+                List.of(range(0, 10, Finding.INTACT), range(10, 10, Finding.DAMAGED), range(10, 20, Finding.INTACT));
+
+        RecoveryPlan plan = RecoveryPlan.of(ranges, Trust.of(true, 0, 0, 0, 0, 0));
+
+        assertThat(plan.has(RecoveryCase.DAMAGED_RECORDS)).isTrue();
         assertThat(plan.ranges(Result.HOLE)).isEmpty();
     }
 
