@@ -54,14 +54,14 @@ public final class RestartSafety {
     }
 
     /**
-     * Whether other brokers do this broker's work: they lead a partition that it should lead or copy, and it leads none that another
-     * could take over.
+     * Whether other brokers do this broker's work: they lead a partition that it should lead or copy, and it leads none that has
+     * another replica. So never all brokers have given way.
      */
     public static boolean hasGivenWay(MetadataImage image, int broker) {
         return matching(
                                 image,
                                 (topic, partition) -> partition.leader() == broker
-                                        && partition.isr().size() > 1)
+                                        && partition.replicas().size() > 1)
                         .isEmpty()
                 && !matching(image, (topic, partition) -> isReplaced(partition, broker))
                         .isEmpty();

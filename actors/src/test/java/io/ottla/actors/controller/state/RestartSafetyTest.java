@@ -76,6 +76,9 @@ class RestartSafetyTest {
         assertThat(RestartSafety.hasGivenWay(leading, 2)).isFalse();
         assertThat(RestartSafety.hasGivenWay(leading, 4)).isFalse();
         assertThat(RestartSafety.hasGivenWay(outOfSync, 2)).isTrue();
+        MetadataImage lastInSync =
+                Clusters.inSync(Clusters.with(outOfSync, "last", 2, List.of(List.of(2, 3))), "last", 2);
+        assertThat(RestartSafety.hasGivenWay(lastInSync, 2)).isFalse();
         assertThat(RestartSafety.hasGivenWay(Clusters.with(outOfSync, "sole", 2, List.of(List.of(2))), 2))
                 .isTrue();
         assertThat(RestartSafety.hasGivenWay(Clusters.with(outOfSync, "shared", 2, List.of(List.of(2, 3))), 2))
