@@ -33,10 +33,16 @@ public final class JavaClients {
 
     /**
      * These settings, for a client that has to find new leaders soon. The library asks no other node for metadata while it connects to
-     * a paused leader. So it must be ready to ask again before it is ready to connect again.
+     * a paused leader. So it must be ready to ask again before it is ready to connect again. When all nodes have moved,
+     * it would try their old addresses for five minutes, and wait 10 s or more for each.
      */
     public static Map<String, Object> throughFaults(Map<String, ?> settings) {
-        return plus(plus(settings, "retry.backoff.max.ms", 100), "reconnect.backoff.max.ms", 200);
+        Map<String, Object> all = plus(settings, "retry.backoff.max.ms", 100);
+        all.put("reconnect.backoff.max.ms", 200);
+        all.put("socket.connection.setup.timeout.ms", 2_000);
+        all.put("socket.connection.setup.timeout.max.ms", 2_000);
+        all.put("metadata.recovery.rebootstrap.trigger.ms", 15_000);
+        return all;
     }
 
     /** An administrator. */
