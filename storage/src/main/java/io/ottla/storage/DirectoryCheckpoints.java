@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -136,10 +136,10 @@ public final class DirectoryCheckpoints {
     }
 
     /** Forgets the logs whose folders are gone. A folder that is moved here later may hold another log of the same name. */
-    public synchronized void forgetAllBut(Set<TopicPartition> present) {
+    public synchronized void forgetUnless(Predicate<TopicPartition> isPresent) {
         Stream.of(recoveryPoints, logStarts, highWatermarks)
-                .forEach(offsets -> offsets.keySet().retainAll(present));
-        cleanedUnwritten |= cleaned.keySet().retainAll(present);
+                .forEach(offsets -> offsets.keySet().removeIf(isPresent.negate()));
+        cleanedUnwritten |= cleaned.keySet().removeIf(isPresent.negate());
     }
 
     /** Removes the partition's offsets from memory and from the files, because a new log with the same name is about to be created. */

@@ -8,6 +8,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -31,6 +32,7 @@ public final class PartitionFolder {
             + " and start the node";
 
     private static final String DELETED = "-delete";
+    private static final Pattern DELETED_NAME = Pattern.compile(".+-\\d+\\.[A-Za-z0-9]+" + DELETED);
     private static final String STRAY = "-stray";
     private static final String CUT = "cut_";
     private static final String FUTURE = "-future";
@@ -112,7 +114,7 @@ public final class PartitionFolder {
     }
 
     public static boolean isDeleted(String name) {
-        return name.endsWith(DELETED) && name.indexOf('.') > 0;
+        return DELETED_NAME.matcher(name).matches();
     }
 
     /** The partition that a folder of this name holds. */

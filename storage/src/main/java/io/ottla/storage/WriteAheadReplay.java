@@ -9,6 +9,7 @@ import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +42,8 @@ final class WriteAheadReplay {
 
     private final Disk disk;
     private final Path root;
-    private final Map<Long, SegmentStamp.Found> stamps = new HashMap<>();
+    /** A copy of a log's folder has its stamps too, and nothing tells which folder is the original. */
+    private final Map<Long, List<SegmentStamp.Found>> stamps = new HashMap<>();
 
     /** A log adds an entry only when all earlier bytes are durable. So records missing before an entry are damage, not a torn write. */
     private final Map<TopicPartition, Long> durableBelow = new HashMap<>();
@@ -64,7 +66,7 @@ final class WriteAheadReplay {
             return;
         }
         WriteAheadReplay replay = new WriteAheadReplay(disk, root);
-        replay.findStamps();
+        replay.findStamps(checkpoints);
         for (Path file : files) {
             replay.byStamp(WriteAheadEntry.allIn(replay.read(file))).forEach(replay::writeBack);
         }
@@ -77,22 +79,37 @@ final class WriteAheadReplay {
             disk.delete(file);
         }
         disk.syncDirectory(root);
-        for (SegmentStamp.Found stamp : replay.stamps.values()) {
+        for (SegmentStamp.Found stamp :
+                replay.stamps.values().stream().flatMap(List::stream).toList()) {
             disk.delete(stamp.file());
         }
         LOG.info("{}: replayed the write-ahead log for {} segments", root, replay.stamps.size());
     }
 
-    private void findStamps() throws IOException {
+    private void findStamps(DirectoryCheckpoints checkpoints) throws IOException {
         for (DirectoryEntry entry : disk.list(root)) {
             Optional<TopicPartition> partition = PartitionFolder.parse(entry.name());
             if (entry.directory() && partition.isPresent()) {
-                List<SegmentStamp.Found> found = SegmentStamp.in(disk, root.resolve(entry.name()));
-                found.forEach(stamp -> stamps.put(stamp.id(), stamp));
+                List<SegmentStamp.Found> found =
+                        stampsIn(root.resolve(entry.name()), checkpoints.recoveryPoint(partition.get()) > 0);
+                found.forEach(stamp -> stamps.computeIfAbsent(stamp.id(), id -> new ArrayList<>())
+                        .add(stamp));
                 if (found.isEmpty()) {
                     unstampedLogs.add(partition.get());
                 }
             }
+        }
+    }
+
+    /** A folder that the node may not list stops the replay only if it is known to hold a log. */
+    private List<SegmentStamp.Found> stampsIn(Path folder, boolean isKnown) throws IOException {
+        try {
+            return SegmentStamp.in(disk, folder);
+        } catch (AccessDeniedException denied) {
+            if (isKnown) {
+                throw denied;
+            }
+            return List.of();
         }
     }
 
@@ -154,10 +171,10 @@ final class WriteAheadReplay {
     private Map<SegmentStamp.Found, List<WriteAheadEntry>> byStamp(List<WriteAheadEntry> all) {
         Map<SegmentStamp.Found, List<WriteAheadEntry>> entries = new LinkedHashMap<>();
         for (WriteAheadEntry entry : all) {
-            SegmentStamp.Found stamp = stamps.get(entry.stamp());
-            if (stamp != null) {
-                entries.computeIfAbsent(stamp, unused -> new ArrayList<>()).add(entry);
-            } else {
+            List<SegmentStamp.Found> found = stamps.getOrDefault(entry.stamp(), List.of());
+            found.forEach(stamp ->
+                    entries.computeIfAbsent(stamp, unused -> new ArrayList<>()).add(entry));
+            if (found.isEmpty()) {
                 entry.batches().forEach(batch -> unstampedEnds.add(BatchHeader.lastOffset(batch, 0)));
             }
         }
@@ -180,7 +197,8 @@ final class WriteAheadReplay {
             Io.force(segment, stamp.segment());
         } catch (IOException failure) {
             throw new StorageException(
-                    stamp.segment() + ": acknowledged records cannot be written back from the write-ahead log",
+                    stamp.segment()
+                            + ": acknowledged records cannot be written back from the write-ahead log. Make room or allow writing, and keep the files write-ahead-*",
                     failure);
         }
     }

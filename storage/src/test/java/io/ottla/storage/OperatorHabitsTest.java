@@ -5,6 +5,7 @@ import static io.ottla.storage.Fixture.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk.Mode;
@@ -12,7 +13,11 @@ import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A harmless surprise in a folder is no damage and no failed disk (safety rule P4). */
 class OperatorHabitsTest extends DamagedLogFixture {
@@ -121,6 +126,36 @@ class OperatorHabitsTest extends DamagedLogFixture {
 
         assertThat(List.of(log.view().logStartOffset(), log.view().logEndOffset()))
                 .containsExactly(0L, (long) END);
+    }
+
+    @Test
+    void aFolderThatTheNodeMayNotReadTakesOnlyItsLogOffline() {
+        log.advanceLogStart(5);
+        directory.close();
+        Path identity = FOLDER.resolve(PartitionMetadataFile.NAME);
+        disk.deny(identity, Mode.READ);
+
+        try (LogDirectory started = Fixture.directory(disk)) {
+            started.openLog(new TopicPartition("other", 0), new Uuid(1, 1), LogConfig.DEFAULT, NOW);
+            assertThatThrownBy(() -> Fixture.open(started, LogConfig.DEFAULT))
+                    .hasMessageContaining("permission denied");
+        }
+        disk.deny(identity);
+        reopen();
+
+        assertThat(List.of(log.view().logStartOffset(), log.view().logEndOffset()))
+                .containsExactly(5L, (long) END);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup-20270104", "orders-0.do-not-delete"})
+    void aStartDeletesNoForeignFile(String folder) throws IOException {
+        disk.createDirectories(ROOT.resolve(folder));
+        disk.open(ROOT.resolve(folder).resolve("orders.tgz"), Mode.CREATE).close();
+
+        restart();
+
+        assertThat(disk.files()).anyMatch(file -> file.endsWith("orders.tgz"));
     }
 
     private Path backupIn(String subfolder) throws IOException {

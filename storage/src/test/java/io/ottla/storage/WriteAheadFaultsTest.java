@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.AtomicFile;
+import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.StorageException;
@@ -19,6 +21,7 @@ import io.ottla.storage.dump.LogDump;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -64,6 +67,27 @@ class WriteAheadFaultsTest {
             assertThatThrownBy(ticket::force).matches(durable.directory::isFailedBy);
         }
         assertThat(afterPowerFailure(disk, 2).values(1)).containsExactly("0=first", "1=second");
+    }
+
+    /** The copies' names sort before and behind the log's. */
+    @Test
+    void aCopyOfALogsFolderTakesNoRecordsFromIt() throws IOException {
+        DurableLogs durable = started(disk, 1);
+        List.of("second", "third").forEach(durable::write);
+        Path folder = durable.logs.get(0).directory();
+        disk.powerGone();
+        for (String name : List.of("a-copy-1", folder.getFileName() + "-2027-01-04")) {
+            disk.createDirectories(ROOT.resolve(name));
+            for (DirectoryEntry file : disk.list(folder)) {
+                AtomicFile.replace(
+                        disk,
+                        ROOT.resolve(name).resolve(file.name()),
+                        ByteBuffer.wrap(disk.content(folder.resolve(file.name()))));
+            }
+        }
+
+        assertThat(new DurableLogs(disk, 1, DURABLE, SMALL_FILE).values(0))
+                .containsExactly("0=first", "1=second", "2=third");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.disk.DirectoryEntry;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ final class FolderScan {
     private final boolean cleanBefore;
     private final List<FoundLog> logs = new ArrayList<>();
     private final List<Deletion> leftOver = new ArrayList<>();
+    private final Set<TopicPartition> denied = new HashSet<>();
     private final Set<TopicPartition> neverFlushed = new HashSet<>();
 
     FolderScan(LogDirectory directory, LogContext context, boolean cleanBefore) {
@@ -38,7 +40,12 @@ final class FolderScan {
     void run() throws IOException {
         for (DirectoryEntry entry : context.disk().list(context.root())) {
             if (entry.directory()) {
-                findOrFinishOff(entry.name());
+                try {
+                    findOrFinishOff(entry.name());
+                } catch (AccessDeniedException failure) {
+                    LOG.warn("{}: permission denied, so the folder {} is not used", failure.getFile(), entry.name());
+                    PartitionFolder.parse(entry.name()).ifPresent(denied::add);
+                }
             }
         }
     }
@@ -55,6 +62,11 @@ final class FolderScan {
     /** See {@link LogDirectory#leftOver}. */
     List<Deletion> leftOver() {
         return List.copyOf(leftOver);
+    }
+
+    /** The partitions whose folders the node may not read. */
+    Set<TopicPartition> denied() {
+        return Set.copyOf(denied);
     }
 
     private void deleteOrLeave(Path folder) {

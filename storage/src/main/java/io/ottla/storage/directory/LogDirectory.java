@@ -72,6 +72,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> neverFlushed;
+    private final Set<TopicPartition> denied;
     private final List<Deletion> leftOver;
     private final Object checking = new Object();
     private volatile boolean othersMissing;
@@ -91,9 +92,11 @@ public final class LogDirectory implements AutoCloseable {
         scan.logs().forEach(log -> found.put(log.partition(), log));
         this.neverFlushed = scan.neverFlushed();
         this.leftOver = scan.leftOver();
-        checkpoints.forgetAllBut(found.keySet());
+        this.denied = scan.denied();
+        checkpoints.forgetUnless(partition -> found.containsKey(partition) || denied.contains(partition));
         if (!cleanBefore) {
             unchecked.addAll(found.keySet());
+            denied.stream().filter(log -> checkpoints.recoveryPoint(log) > 0).forEach(unchecked::add);
         }
     }
 
@@ -422,6 +425,11 @@ public final class LogDirectory implements AutoCloseable {
     }
 
     private void create(Path folder, TopicPartition partition, Uuid topicId, long nowMs) {
+        if (denied.contains(partition) && context.disk().exists(folder)) {
+            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
+            throw new StorageException(
+                    folder + ": permission denied; make the node's user its owner, and restart the node");
+        }
         try {
             checkpoints.forgetForGood(partition);
             DiskWatch.whileClientsWait(() -> context.disk().createDirectories(folder));

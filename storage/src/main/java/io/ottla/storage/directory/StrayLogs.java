@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,6 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class StrayLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
+    private static final Pattern FILE_OF_A_LOG =
+            Pattern.compile("\\d{20}\\..+|.+\\.tmp|partition\\.metadata|leader-epoch-checkpoint|log-notes|moved-from");
 
     private final LogDirectory directory;
     private final LogContext context;
@@ -102,10 +105,7 @@ public final class StrayLogs {
     private void rename(TopicPartition partition, Path folder, String name) {
         try {
             // A folder without records is deleted. Records that were never flushed were never promised to be durable.
-            boolean empty = context.disk().list(folder).stream()
-                    .noneMatch(entry ->
-                            entry.directory() || (entry.name().endsWith(SegmentFiles.LOG) && entry.bytes() > 0));
-            if (empty) {
+            if (context.disk().list(folder).stream().allMatch(StrayLogs::isOwnAndWithoutRecords)) {
                 directory.deleteFolder(folder);
                 return;
             }
@@ -123,5 +123,12 @@ public final class StrayLogs {
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition cannot be renamed", failure);
         }
+    }
+
+    private static boolean isOwnAndWithoutRecords(DirectoryEntry entry) {
+        boolean hasRecords = entry.name().contains(SegmentFiles.LOG) && entry.bytes() > 0;
+        return !entry.directory()
+                && !hasRecords
+                && FILE_OF_A_LOG.matcher(entry.name()).matches();
     }
 }
