@@ -74,8 +74,9 @@ record VoterFolder(Path folder, int nodeId, NodeAddress address, boolean alone) 
     private void beginAnew(JournalDamagedException damage) {
         KnownVoters others = known();
         if (isOnlyVoter(others)) {
-            throw new JournalDamagedException(damage.getMessage()
-                    + ". It is the only copy of the cluster's metadata: restore " + folder + " from a backup.");
+            throw new JournalDamagedException(
+                    damage.getMessage() + ". It is the only copy of the cluster's metadata: restore " + folder
+                            + " from a backup, and run 'ottla cluster recover --execute'.");
         }
         log.error(
                 "{}. This node sets its copy aside, and asks the other voters for a new one."

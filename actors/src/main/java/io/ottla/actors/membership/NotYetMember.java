@@ -111,7 +111,7 @@ final class NotYetMember extends MembershipBehavior {
             core.outcome()
                     .refuse(
                             "the metadata journal " + core.settings().folder() + " is missing, and node " + nodeId
-                                    + " is the only voter, so there is no other copy: mount its volume, or restore it from a backup");
+                                    + " is the only voter, so there is no other copy: mount its volume, or restore it from a backup and run 'ottla cluster recover --execute'");
         } else if (!named.isEmpty()
                 && !named.contains(clusterId)
                 && heard.keySet().containsAll(core.othersToJoin())) {
@@ -124,7 +124,7 @@ final class NotYetMember extends MembershipBehavior {
                     clusterId,
                     "the metadata journal " + core.settings().folder() + " is missing, and no member of cluster "
                             + clusterId + " runs to copy it from" + silent()
-                            + "; if this node was the only voter, restore that folder from a backup");
+                            + "; if this node was the only voter, restore that folder from a backup and run 'ottla cluster recover --execute'");
         }
         return this;
     }

@@ -120,7 +120,7 @@ public record FoundFolders(
             throw StartFailure.failed(
                     "the log directories have been used before, but the metadata journal " + journal + " is missing."
                             + " In a cluster with other voters, start with --join and their addresses to copy it. On the only voter, mount its"
-                            + " volume or restore it from a backup. If the folders belong to Apache Kafka, "
+                            + " volume, or restore it from a backup and run 'ottla cluster recover --execute'. If the folders belong to Apache Kafka, "
                             + KafkaFolders.MIGRATION);
         } else if (owner.isPresent()) {
             // The list of the log directories is gone with the journal, perhaps because their common volume is not
