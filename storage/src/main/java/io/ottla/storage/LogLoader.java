@@ -199,7 +199,7 @@ final class LogLoader {
                     gaps.size() - 1);
         }
         Set<Long> holeEnds = new HashSet<>(known.holeEnds());
-        plan.ranges(Result.HOLE).stream().filter(hole -> hole.to() > readFrom).forEach(hole -> holeEnds.add(hole.to()));
+        plan.ranges(Result.HOLE).forEach(hole -> holeEnds.add(hole.to()));
         SegmentNotes planned = known.withHoleEnds(holeEnds)
                 .withGapsBehind(gaps.stream()
                         .map(gap -> new Whole(gap.segment(), gap.end(), gap.to()))

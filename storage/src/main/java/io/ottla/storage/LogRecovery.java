@@ -64,7 +64,7 @@ record LogRecovery(LogContext context, LogOpening opening, long nowMs) {
                 + (isUnusable
                         ? " cannot be read, or has grown as a file from before a compaction does,"
                         : " is damaged")
-                + " at offset " + first.from();
+                + " at offset " + first.from() + ", and gives up its bytes from there on";
         if (!isUnusable && rest.get(0).of().bytes() == Bytes.SET_ASIDE) {
             KeptRecords kept = keep(why, rest.stream().anyMatch(step -> step.of() == RecoveryCase.DAMAGED_TAIL));
             kept.copy(whole, first.start(), first.from());

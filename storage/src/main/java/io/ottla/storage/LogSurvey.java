@@ -121,7 +121,9 @@ final class LogSurvey {
         try {
             SegmentSurvey survey = new SegmentSurvey(file.view(), open.channel(), next, bytes -> {});
             survey.findHoles(batch -> visit(batch, survey, next));
-            if (runEnd < file.size() && next != OPEN_END && survey.hasBatchAt(runEnd, runEndOffset)) {
+            // A truncation lowers the recovery point. So a flushed successor is right, and this file was put back.
+            boolean hasUnflushedSuccessor = next != OPEN_END && next >= trust.flushedTo();
+            if (runEnd < file.size() && hasUnflushedSuccessor && survey.hasBatchAt(runEnd, runEndOffset)) {
                 // A power failure has undone a truncation, but kept the segment that was created after it.
                 ranges.subList(before, ranges.size()).clear();
                 read(file, OPEN_END);

@@ -31,7 +31,7 @@ final class SealedSegments {
     private final Path directory;
     private final Set<Long> gaps = new HashSet<>();
 
-    /** The ends of the holes that may lie above the recovery point. */
+    /** The ends of the holes between segments. A recovery needs them if the recovery point is lower, or was lost. */
     private final Set<Long> holeEnds = new HashSet<>();
 
     private List<Hole> holes = List.of();

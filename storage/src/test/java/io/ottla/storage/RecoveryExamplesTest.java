@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damaged folders, and what the table in {@code docs/internals/disks.md} says that a start does with them. */
 class RecoveryExamplesTest extends DamagedLogFixture {
@@ -94,6 +96,33 @@ class RecoveryExamplesTest extends DamagedLogFixture {
         DirectoryCheckpoints.read(disk, ROOT).raiseLogStart(PARTITION, 1_000);
 
         assertThat(start()).isEqualTo("1000 to 1000, holes [], set aside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {10, 13, 18, 19})
+    void aSplitSegmentThatIsPutBackRestoresTheLog(long damaged) throws IOException {
+        directory.close();
+        byte[] original = disk.content(file(10, SegmentFiles.LOG));
+        flip(damaged, IN_VALUE, 1);
+        disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
+        reopen();
+        directory.close();
+        disk.setContent(file(10, SegmentFiles.LOG), original);
+        disk.delete(file(10, SegmentFiles.OFFSET_INDEX));
+
+        assertThat(start()).startsWith("0 to 40, holes []");
+        assertServesAllBut(offset -> false);
+        assertThat(log.view().abortedTransactions(0, END)).contains(aborted);
+    }
+
+    @Test
+    void aReportedHoleOutlastsTheLossOfTheCheckpoints() throws IOException {
+        directory.close();
+        deleteSegment(10);
+        reopen();
+        crash(0, 0);
+
+        assertThat(start()).isEqualTo("0 to 40, holes [10 to 20]");
     }
 
     private void crash(long recoveryPoint, long highWatermark) throws IOException {
