@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.server.cli.Ran;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,7 +109,8 @@ class NodeWarningsTest {
     void filesOfADeletedTopicThatCannotBeRemoved() throws Exception {
         create("doomed", Map.of());
         write("doomed", 1, 100);
-        obstruct(logs.resolve("doomed-0").resolve("notes"));
+        String nest = "n".repeat(100);
+        nestToTheLongestPath(logs.resolve("doomed-0").resolve(nest));
 
         admin.deleteTopics(Set.of("doomed")).all().get();
 
@@ -118,10 +120,22 @@ class NodeWarningsTest {
         try (var folders = Files.newDirectoryStream(logs, "doomed-0*")) {
             left = folders.iterator().next();
         }
-        Files.delete(left.resolve("notes").resolve("content"));
+        Files.move(left.resolve(nest), left.resolve("n"));
 
         shown.awaitNone();
         assertThat(left).doesNotExist();
+    }
+
+    /** A deleted partition's folder gets a longer name. Then not even root can reach the innermost of these folders. */
+    private static void nestToTheLongestPath(Path outermost) throws IOException {
+        Path folder = Files.createDirectory(outermost);
+        try {
+            while (true) {
+                folder = Files.createDirectory(folder.resolve("subfolder"));
+            }
+        } catch (FileSystemException tooLong) {
+            assertThat(folder).isNotEqualTo(outermost);
+        }
     }
 
     @Test
