@@ -283,7 +283,7 @@ class TierCommandsTest {
         Path piece = TieredTopic.files(topic, ".log").get(1);
         byte[] whole = Files.readAllBytes(piece);
         byte[] damaged = whole.clone();
-        damaged[500_000] ^= 1;
+        damaged[whole.length - 2] ^= 1;
         Files.write(piece, damaged);
         assertThat(operator.tier(1, 0, "check")).contains("ok topic events: 1 partition");
         assertThat(operator.tier(1, 1, "check --records"))
