@@ -14,6 +14,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A worker's or a proxy's mistake costs no job. */
 @Tag("nodes")
@@ -54,5 +56,21 @@ class MistakenWorkersTest {
 
             assertThat(socket.next().path("message").asText()).contains("type", "missing");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"noted|'worker':'w1','reason':'done'", "explained|'type':'RELEASE','reason':'busy'"},
+            quoteCharacter = '`')
+    void anAcknowledgementMayHaveFieldsOfItsWorker(String name, String fields, OttlaCluster node) throws Exception {
+        QueueCalls queue = queueWithAJob(node, name);
+        String entry = "{'receipt':" + queue.leaseOne(1).path("receipt") + "," + fields + "}";
+
+        JsonNode answer = queue.at(1)
+                .post(queue.group + "/acknowledgements", ("{'acknowledgements':[" + entry + "]}").replace('\'', '"'))
+                .json();
+
+        assertThat(answer.at("/data/0/error_code").asInt()).as("%s", answer).isEqualTo(200);
     }
 }

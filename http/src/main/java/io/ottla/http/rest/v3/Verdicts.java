@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
-/** Parses what workers say of leased records. A value that its verdict does not take is refused, because it would have no effect. */
+/** Parses what workers say of leased records. A duration that its verdict does not take is refused, because it would have no effect. */
 final class Verdicts {
     static final List<AcknowledgeType> TYPES =
             List.of(AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT, AcknowledgeType.RENEW);
@@ -34,9 +34,7 @@ final class Verdicts {
 
     /** An entry of a list, or a message on a WebSocket. It may repeat the lease's duration, as a leased record has it. */
     static Said of(JsonNode entry) {
-        // The default is for a bare receipt, or a leased record that comes back. Anything else has meant another
-        // verdict.
-        if (!entry.has("type") && entry.size() > 1 && !entry.has("offset")) {
+        if (!entry.has("type") && !entry.has("offset") && entry.valueStream().anyMatch(Verdicts::namesAnother)) {
             throw Fields.missing("type");
         }
         AcknowledgeType type = AcknowledgementRequest.type(entry, TYPES);
@@ -47,6 +45,12 @@ final class Verdicts {
                         name -> name.equals(LEASE_MS) && type != AcknowledgeType.RENEW
                                 ? Optional.empty()
                                 : value(entry, name)));
+    }
+
+    /** A verdict in a misnamed field must not accept the job. */
+    private static boolean namesAnother(JsonNode value) {
+        return TYPES.stream()
+                .anyMatch(type -> type != AcknowledgeType.ACCEPT && type.name().equalsIgnoreCase(value.asText()));
     }
 
     /** The call for one receipt, with its values in the query or in a JSON body. */
@@ -72,7 +76,7 @@ final class Verdicts {
     }
 
     private static Verdict verdict(AcknowledgeType type, Function<String, Optional<String>> values) {
-        for (String name : List.of(DELAY_MS, LEASE_MS, REASON)) {
+        for (String name : List.of(DELAY_MS, LEASE_MS)) {
             if (!takenBy(type).contains(name) && values.apply(name).isPresent()) {
                 throw HttpError.of(400, type.name() + " takes no " + name);
             }
@@ -80,7 +84,8 @@ final class Verdicts {
         OptionalInt durationMs = type == AcknowledgeType.RENEW
                 ? duration(LEASE_MS, values.apply(LEASE_MS), Verdict.MIN_LEASE_MS)
                 : duration(DELAY_MS, values.apply(DELAY_MS), 0);
-        return new Verdict(type, durationMs, shortened(values.apply(REASON).orElse("")));
+        String reason = type == AcknowledgeType.REJECT ? values.apply(REASON).orElse("") : "";
+        return new Verdict(type, durationMs, shortened(reason));
     }
 
     /** A stack trace must not keep a job from being rejected. */
