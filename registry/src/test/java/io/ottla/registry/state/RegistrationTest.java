@@ -9,6 +9,8 @@ import io.ottla.schemas.JsonText;
 import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaType;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -242,5 +244,24 @@ class RegistrationTest {
                             Refused.class,
                             refused -> assertThat(refused.refusal().code()).isEqualTo(code));
         }
+    }
+
+    @Test
+    void aChainOfAHundredWideAvroSchemasIsRegistered() {
+        Model registry = new Model();
+        String fields = IntStream.range(0, 60)
+                .mapToObj("{'name':'f%d','type':['null','string'],'default':null}"::formatted)
+                .collect(Collectors.joining(","));
+        String record = Model.json("{'type':'record','name':'R%d','fields':[" + fields + "%s]}");
+        SchemaContent last = Model.referring(record.formatted(0, ""));
+        for (int number = 1; number < 100; number++) {
+            registry.store("s" + number, number, last);
+            String earlier = "R" + (number - 1);
+            last = Model.referring(
+                    record.formatted(number, Model.json(",{'name':'before','type':['null','" + earlier + "']}")),
+                    new Reference(earlier, "s" + number, 1));
+        }
+
+        assertThat(registry.register("s100", last).content().text()).isEqualTo(last.text());
     }
 }

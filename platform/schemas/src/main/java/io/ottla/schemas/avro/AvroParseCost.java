@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Bounds the time of Avro's parser (safety rule X1). After each text, it walks from every record to all types that the record uses.
+ * Bounds the time of Avro's parser (safety rule X1). To resolve names, it walks from every record to all types that the record uses.
  * That takes minutes for a chain of some thousand records.
  */
 public final class AvroParseCost {
@@ -23,6 +23,7 @@ public final class AvroParseCost {
     /** The types that each record's fields use, by full name. */
     private final Map<String, List<String>> uses = new HashMap<>();
 
+    private final List<String> newRecords = new ArrayList<>();
     private long stepsOfAText;
     private long steps;
 
@@ -33,18 +34,32 @@ public final class AvroParseCost {
         AvroParseCost cost = new AvroParseCost();
         references.forEach(reference -> cost.add(reference.text()));
         cost.add(text);
+        cost.resolve();
+    }
+
+    /** The same if the names are resolved again after each reference. */
+    static void checkOneByOne(String text, List<NamedSchema> references) {
+        AvroParseCost cost = new AvroParseCost();
+        for (NamedSchema reference : references) {
+            cost.add(reference.text());
+            cost.resolve();
+        }
+        cost.add(text);
+        cost.resolve();
     }
 
     private void add(String text) {
-        List<String> records = new ArrayList<>();
         try {
-            collect(JsonText.parse(text), "", new ArrayList<>(), records);
+            collect(JsonText.parse(text), "", new ArrayList<>(), newRecords);
         } catch (InvalidSchema notJson) {
             // The parser names the cause.
-            return;
         }
+    }
+
+    private void resolve() {
         steps += stepsOfAText;
-        records.forEach(this::walk);
+        newRecords.forEach(this::walk);
+        newRecords.clear();
         requireSteps();
     }
 
@@ -91,7 +106,7 @@ public final class AvroParseCost {
         if (steps > MAX_STEPS) {
             throw new InvalidSchema(
                     "its records use too many types: counted for each record, directly or through others, "
-                            + "they may use " + MAX_STEPS);
+                            + "they may use " + MAX_STEPS + "; shorten the chains of records that use each other");
         }
     }
 }

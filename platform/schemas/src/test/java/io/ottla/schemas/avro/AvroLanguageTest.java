@@ -8,6 +8,7 @@ import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.Verdicts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,17 @@ class AvroLanguageTest {
         String other = "{\"b\":2,\"type\":\"string\",\"x\":1}";
         assertThat(avro.parse(one, List.of(), true).normalizedText())
                 .isEqualTo(avro.parse(other, List.of(), true).normalizedText());
+    }
+
+    @Test
+    void twoReferencesMayDefineTheSameRecursiveType() {
+        String tree = record("Tree", "{\"name\":\"next\",\"type\":[\"null\",\"Tree\"]}");
+        List<NamedSchema> references = Stream.of("A", "B")
+                .map(name -> new NamedSchema(name, record(name, "{\"name\":\"tree\",\"type\":" + tree + "}")))
+                .toList();
+
+        assertThat(avro.parse("[\"A\",\"B\"]", references, true).canonicalText())
+                .isEqualTo("[\"A\",\"B\"]");
     }
 
     @Test

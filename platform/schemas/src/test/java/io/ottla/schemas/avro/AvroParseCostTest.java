@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.schemas.NamedSchema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -24,8 +25,21 @@ class AvroParseCostTest {
     }
 
     @Test
-    void aChainOfReferencesIsRefused() {
-        assertThatThrownBy(() -> AvroParseCost.check("\"int\"", references(number -> "'R" + (number - 1) + "'")))
+    void aLongChainOfReferencesIsRefusedAlsoIfEachUsesTheNext() {
+        assertThatThrownBy(() -> AvroParseCost.check("\"int\"", references(number -> "'R" + (number + 1) + "'")))
+                .hasMessageContaining("too many types");
+    }
+
+    @Test
+    void aChainThatMustBeResolvedAfterEachReferenceIsRefusedSooner() {
+        String recursive =
+                "{'type':'record','name':'T','fields':[{'name':'x','type':['null','T']}]}".replace('\'', '"');
+        List<NamedSchema> chain =
+                new ArrayList<>(references(number -> "'R" + (number - 1) + "'").subList(0, 500));
+        chain.add(new NamedSchema("T", recursive));
+
+        assertThatCode(() -> AvroParseCost.check(recursive, chain)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> new AvroLanguage().parse(recursive, chain, true))
                 .hasMessageContaining("too many types");
     }
 
@@ -38,7 +52,7 @@ class AvroParseCostTest {
     }
 
     private static List<NamedSchema> references(IntFunction<String> field) {
-        return IntStream.range(0, 1_000)
+        return IntStream.range(0, 3_000)
                 .mapToObj(number -> new NamedSchema("R" + number, record(number, field)))
                 .toList();
     }
