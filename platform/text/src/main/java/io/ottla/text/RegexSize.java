@@ -21,27 +21,53 @@ public final class RegexSize {
 
     private RegexSize() {}
 
-    /** What a part of a pattern holds once its repetitions are written out. */
-    private record Size(long steps, long choices) {
-        static final Size NONE = new Size(0, 0);
-        static final Size STEP = new Size(1, 0);
-        static final Size CHOICE = new Size(1, 1);
+    /**
+     * What a part of a pattern holds once its repetitions are written out.
+     *
+     * @param choices those other than a bar between alternatives
+     * @param inARow the most of them on one way through it
+     * @param bars these count on every way, because RE2 joins nested alternatives into one chain
+     */
+    private record Size(long steps, long choices, long inARow, long bars) {
+        static final Size NONE = new Size(0, 0, 0, 0);
+        static final Size STEP = new Size(1, 0, 0, 0);
+        static final Size CHOICE = new Size(1, 1, 1, 0);
+        static final Size BAR = new Size(1, 0, 0, 1);
 
         Size plus(Size other) {
-            return new Size(steps + other.steps, choices + other.choices);
+            return new Size(steps + other.steps, choices + other.choices, inARow + other.inARow, bars + other.bars);
+        }
+
+        Size or(Size other) {
+            return new Size(
+                    steps + other.steps, choices + other.choices, Math.max(inARow, other.inARow), bars + other.bars);
+        }
+
+        /** In a loop, one alternative leads on to another. */
+        Size looped() {
+            return new Size(steps, choices, choices, bars);
         }
 
         Size repeated(int least, int most) {
             int copies = Math.max(1, Math.max(least, most));
-            return new Size(steps * copies, choices * copies + Math.max(0, most - least));
+            int optional = Math.max(0, most - least);
+            return new Size(steps * copies, choices * copies + optional, inARow * copies + optional, bars * copies);
+        }
+    }
+
+    /** A group so far: its finished alternatives, and the start of the present one. */
+    private record Open(Size finished, Size present) {
+        Size size() {
+            return finished.or(present).plus(Size.CHOICE);
         }
     }
 
     /** Why the pattern is too large; empty if it is not. */
     public static Optional<String> fault(String pattern) {
-        Deque<Size> outer = new ArrayDeque<>();
+        Deque<Open> outer = new ArrayDeque<>();
         Matcher repetition = REPETITION.matcher(pattern);
         Matcher nothing = NOTHING.matcher(pattern);
+        Size finished = Size.NONE;
         Size before = Size.NONE;
         Size last = Size.NONE;
         for (int at = 0; at < pattern.length(); ) {
@@ -49,29 +75,35 @@ public final class RegexSize {
             int end = at + 1;
             if (next == '{' && repetition.region(at, pattern.length()).lookingAt()) {
                 int least = Integer.parseInt(repetition.group(1));
-                int open = repetition.group(2) == null ? least : least + 1;
-                last = last.repeated(least, repetition.group(3) == null ? open : Integer.parseInt(repetition.group(3)));
+                String most = repetition.group(2) == null ? repetition.group(1) : repetition.group(3);
+                last = most == null
+                        ? last.looped().repeated(least, least + 1)
+                        : last.repeated(least, Integer.parseInt(most));
                 end = repetition.end();
             } else if ("?*+".indexOf(next) >= 0) {
-                last = last.plus(Size.CHOICE);
+                last = (next == '?' ? last : last.looped()).plus(Size.CHOICE);
             } else if (nothing.region(at, pattern.length()).lookingAt()) {
                 end = nothing.end();
             } else if (next == '(') {
-                outer.push(before.plus(last));
-                before = Size.CHOICE;
-                last = Size.NONE;
+                outer.push(new Open(finished, before.plus(last)));
+                finished = before = last = Size.NONE;
+            } else if (next == '|') {
+                finished = finished.or(before.plus(last)).plus(Size.BAR);
+                before = last = Size.NONE;
             } else if (next == ')' && !outer.isEmpty()) {
-                last = before.plus(last);
-                before = outer.pop();
+                last = new Open(finished, before.plus(last)).size();
+                Open around = outer.pop();
+                finished = around.finished();
+                before = around.present();
             } else {
                 end = endOfAtom(pattern, at);
                 before = before.plus(last);
                 last = size(pattern, at, end);
             }
-            Size all = outer.stream().reduce(before.plus(last), Size::plus);
-            if (all.steps() > MAX_STEPS || all.choices() > MAX_CHOICES || outer.size() > MAX_DEPTH) {
+            Size all = outer.stream().map(Open::size).reduce(finished.or(before.plus(last)), Size::plus);
+            if (all.steps() > MAX_STEPS || all.inARow() + all.bars() > MAX_CHOICES || outer.size() > MAX_DEPTH) {
                 return Optional.of("it is too large: with its repetitions written out it may have " + MAX_STEPS
-                        + " characters, " + MAX_CHOICES + " choices and groups, and " + MAX_DEPTH + " levels");
+                        + " characters, " + MAX_CHOICES + " choices and groups in a row, and " + MAX_DEPTH + " levels");
             }
             at = end;
         }
@@ -81,11 +113,11 @@ public final class RegexSize {
     /** What matches no character makes the matcher recurse, as a choice does. */
     private static Size size(String pattern, int at, int end) {
         if (pattern.startsWith("\\Q", at)) {
-            return new Size(end - at, 0);
+            return new Size(end - at, 0, 0, 0);
         }
         boolean isEmpty = pattern.charAt(at) == '\\'
                 ? "AzbB".indexOf(pattern.charAt(end - 1)) >= 0
-                : "|^$".indexOf(pattern.charAt(at)) >= 0;
+                : "^$".indexOf(pattern.charAt(at)) >= 0;
         return isEmpty ? Size.CHOICE : Size.STEP;
     }
 

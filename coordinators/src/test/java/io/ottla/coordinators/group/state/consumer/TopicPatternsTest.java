@@ -18,6 +18,11 @@ class TopicPatternsTest {
                 "(x?){1000}".repeat(10),
                 "x{0,1000}".repeat(10),
                 "\\b{1000}".repeat(10),
+                "(a|(x?){900}|b)".repeat(2),
+                "((x?){900}|(y?){900})*",
+                "((x?){900}|(y?){900}){0,}",
+                ("(?:" + "ab|cd|".repeat(400) + "ef)|").repeat(30),
+                "a?|".repeat(3_000),
                 "(".repeat(5_000) + ")".repeat(5_000),
                 "((x{1000}){1000}){1000}",
                 "(x{1000}[)]\\)\\Q)\\E[])][[:alpha:])]){1000}",
@@ -40,6 +45,17 @@ class TopicPatternsTest {
             assertThat(TopicPatterns.matching(pattern, List.of("orders7", "other"), name -> true))
                     .containsExactly("orders7");
         }
+    }
+
+    @Test
+    void theChoicesOfAlternativesDoNotAddUp() {
+        String names = IntStream.range(0, 900).mapToObj("^(?:o%d)$"::formatted).collect(Collectors.joining("|"));
+        String deepest = "(a|(x?){990}" + "|(y?){990}".repeat(9) + ")b";
+
+        assertThat(TopicPatterns.matching(names, List.of("o7", "other"), name -> true))
+                .containsExactly("o7");
+        assertThat(TopicPatterns.matching(deepest, List.of("yb", "other"), name -> true))
+                .containsExactly("yb");
     }
 
     @Test
