@@ -1,10 +1,10 @@
 package io.ottla.connect.plugin;
 
+import io.ottla.parts.plugin.LendingLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.Driver;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Loads one plugin. Its own classes come first, except for the APIs that it shares with the worker. */
-final class PluginLoader extends URLClassLoader {
+final class PluginLoader extends LendingLoader {
     private static final Logger log = LoggerFactory.getLogger(PluginLoader.class);
     private static final int MAX_DRIVERS = 100;
     private static final Pattern SHARED = Pattern.compile(

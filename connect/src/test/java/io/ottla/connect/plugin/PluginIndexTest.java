@@ -93,8 +93,6 @@ class PluginIndexTest {
             for (String hidden : List.of(
                     "akka.actor.ActorSystem",
                     "scala.Option",
-                    "com.google.protobuf.Message",
-                    "org.apache.avro.Schema",
                     "io.prometheus.metrics.model.snapshots.Labels",
                     "ch.qos.logback.classic.Logger",
                     "com.fasterxml.jackson.datatype.jsr310.JavaTimeModule",
@@ -106,6 +104,22 @@ class PluginIndexTest {
             }
             assertThat(loader.getResources("reference.conf").hasMoreElements()).isFalse();
             assertThatCode(() -> ObjectMapper.findModules(loader)).doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aPluginGetsTheNodesAvroOrProtobufUnlessItBringsItsOwn(@TempDir Path root) throws Exception {
+        Path folder = Files.createDirectories(root.resolve("demo"));
+        try (var jar = new JarOutputStream(Files.newOutputStream(folder.resolve("protobuf-lite.jar")))) {
+            jar.putNextEntry(new JarEntry("com/google/protobuf/MessageLite.class"));
+        }
+        try (Plugins plugins = new Plugins(List.of(root), List.of())) {
+            ClassLoader loader = plugins.loader(new PluginInfo("a.Demo", PluginKind.SINK, "1", folder));
+
+            assertThat(loader.loadClass("org.apache.avro.Schema"))
+                    .isSameAs(plugins.workerLoader().loadClass("org.apache.avro.Schema"));
+            assertThatThrownBy(() -> loader.loadClass("com.google.protobuf.Message"))
+                    .isInstanceOf(ClassNotFoundException.class);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.mirror.flow.settings;
 
 import io.ottla.parts.plugin.ApiLoader;
+import io.ottla.parts.plugin.LendingLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
@@ -38,7 +39,7 @@ public final class Plugins {
         return plugin;
     }
 
-    /** One class loader for all jars below the listed folders. They see of the node only what MirrorMaker has too. */
+    /** One class loader for all jars below the listed folders. They see the same libraries as the plugins of Connect. */
     public static URLClassLoader loader(String pluginPath) {
         List<URL> jars = new ArrayList<>();
         for (String folder : MirrorFile.list(pluginPath)) {
@@ -52,6 +53,6 @@ public final class Plugins {
                 throw new ConfigException("plugin.path: cannot read " + folder + ": name a folder with jars");
             }
         }
-        return new URLClassLoader(jars.toArray(URL[]::new), new ApiLoader());
+        return new LendingLoader("flow-plugins", jars.toArray(URL[]::new), new ApiLoader());
     }
 }
