@@ -1,6 +1,7 @@
 package org.apache.kafka.streams;
 
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.earlier.SparedSettings;
 import io.ottla.streams.runtime.query.HostDirectory;
 import io.ottla.streams.runtime.query.HostedInstance;
 import io.ottla.streams.runtime.query.Hosts;
@@ -115,11 +116,11 @@ public class KafkaStreams implements AutoCloseable {
     private volatile StateListener listener;
 
     public KafkaStreams(Topology topology, Properties props) {
-        this(topology, new StreamsConfig(props));
+        this(topology, SparedSettings.config(props));
     }
 
     public KafkaStreams(Topology topology, Properties props, Time time) {
-        this(topology, new StreamsConfig(props), time);
+        this(topology, SparedSettings.config(props), time);
     }
 
     public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clients) {
@@ -127,7 +128,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     public KafkaStreams(Topology topology, Properties props, KafkaClientSupplier clients, Time time) {
-        this(topology, new StreamsConfig(props), clients, time);
+        this(topology, SparedSettings.config(props), clients, time);
     }
 
     public KafkaStreams(Topology topology, StreamsConfig config) {
