@@ -32,6 +32,9 @@ final class RecordEndpoints {
     private static final int MAX_DOWNLOAD_LIMIT = 10_000;
     private static final int MAX_MINUTES = 366 * 24 * 60;
 
+    /** Every condition is tried on every record (safety rule X1). */
+    private static final int MAX_CONDITION_CHARS = 10_000;
+
     private final Backend backend;
     private final RecordAccess records;
 
@@ -111,6 +114,11 @@ final class RecordEndpoints {
         String from = Parameters.choice(call, "from", "newest", "end", "older", "beginning", "offset", "timestamp");
         String download = Parameters.choice(call, "download", "no", "jsonl", "csv");
         boolean listed = download.equals("no");
+        if (call.query("where").orElse("").length() > MAX_CONDITION_CHARS) {
+            throw HttpError.of(
+                    400,
+                    "The conditions have more than " + MAX_CONDITION_CHARS + " characters; use 'ottla tail --where'");
+        }
         RecordDecoder decoder = records.decoder(call);
         RecordFilter filter = new RecordFilter(
                 decoder,

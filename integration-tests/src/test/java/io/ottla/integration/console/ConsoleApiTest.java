@@ -117,6 +117,13 @@ class ConsoleApiTest {
         assertThat(call(status, user, API + path, "").path("message").asText()).hasLineCount(1);
     }
 
+    @Test
+    void refusesConditionsThatWouldHoldAThread() throws Exception {
+        String search = API + "topics/orders/records?where=a%3D" + "b".repeat(10_000);
+
+        assertThat(call(400, "admin", search, "").path("message").asText()).contains("10000 characters", "ottla tail");
+    }
+
     @ParameterizedTest
     @CsvSource({"rights", "rights?group=billing", "rights?subject=orders-value"})
     void listsTheChangesThatACallerMayMake(String path) throws Exception {

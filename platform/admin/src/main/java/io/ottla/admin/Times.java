@@ -10,8 +10,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads points in time: {@code 2026-11-22T10:00:00Z} (or with an offset such as {@code +01:00}), {@code 2026-11-22T10:00}
@@ -23,9 +25,17 @@ public final class Times {
 
     private final Clock clock;
 
-    /** Times relative to this clock's present. */
+    private final @Nullable Consumer<String> warnings;
+
+    /** Times relative to this clock's present. An age such as {@code 6M} is refused, because it could mean months. */
     public Times(Clock clock) {
+        this(clock, null);
+    }
+
+    /** For a command that deletes nothing: it takes {@code 6M} as minutes, and gives a warning. */
+    public Times(Clock clock, @Nullable Consumer<String> warnings) {
         this.clock = clock;
+        this.warnings = warnings;
     }
 
     /** The instant, or a complaint that names the option. */
@@ -52,7 +62,10 @@ public final class Times {
     public Optional<Instant> tryParse(String text) {
         Matcher ago = AGO.matcher(text);
         if (ago.matches()) {
-            // A capital M could mean months. The other capitals have one meaning.
+            if (warnings != null && ago.group(2).equals("M")) {
+                warnings.accept("warning: " + text + " means " + ago.group(1) + " minutes; write months as days");
+                return tryParse(ago.group(1) + "m");
+            }
             String unit = ago.group(2).matches("[SHDW]") ? ago.group(2).toLowerCase(Locale.ROOT) : ago.group(2);
             return Units.timeUnit(unit)
                     .map(one -> clock.instant().minus(one.multipliedBy(Long.parseLong(ago.group(1)))));

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.ottla.server.Node;
 import io.ottla.server.cli.connect.ConnectFiles;
+import io.ottla.server.cli.options.CredentialOptions;
 import io.ottla.server.cli.options.RegistryAccess;
+import io.ottla.server.cli.options.RegistryAddress;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.web.Json;
@@ -16,6 +19,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -208,6 +214,37 @@ class RecordsOnNodeTest {
 
         assertThat(CapturedCli.expect(0, "tail filed --decode" + config)).contains("\"amount\":1.00");
         assertThat(CapturedCli.expect(0, "schema list" + config)).contains("payments-value");
+    }
+
+    @Test
+    void aRegistryIsKnownByItsClusterId() throws IOException {
+        HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        other.createContext("/v1/metadata/id", call -> {
+            try (call) {
+                call.sendResponseHeaders(200, 0);
+                call.getResponseBody().write("{\"scope\":{\"clusters\":{\"kafka-cluster\":\"x\"}}}".getBytes(UTF_8));
+            }
+        });
+        Predicate<String> serves = url -> new RegistryAddress()
+                .serves(url, new CredentialOptions(), node.kafka().toString());
+        other.start();
+        try {
+            assertThat(serves)
+                    .accepts(node.httpUrl().toString())
+                    .rejects("http://localhost:" + other.getAddress().getPort(), node.httpUrl() + "/nothing");
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void aCapitalMMeansMinutesWhereNothingIsDeleted() throws IOException {
+        run(0, "produce aged --file " + file("young\n"));
+
+        assertThat(run(0, "tail aged --from 6M").err()).contains("6M means 6 minutes");
+        assertThat(CapturedCli.run(0, "group reset aging --topic aged --to-datetime 6M -b " + node.kafka())
+                        .err())
+                .contains("6M means 6 minutes");
     }
 
     @Test

@@ -308,14 +308,13 @@ class RepairCommandsTest {
     }
 
     @Test
-    void aPipeAtATerminalIsNoAnswer() throws IOException {
+    void aPipeAtATerminalMayGiveTheAnswer() throws IOException {
         cluster.run(0, "produce piped --file " + cluster.file("a"));
         PrintStream out = new PrintStream(new ByteArrayOutputStream());
-        Console console =
-                new Console(new ByteArrayInputStream("piped\n".getBytes(UTF_8)), out, out, true, false, false);
+        Console console = new Console(new ByteArrayInputStream("piped\n".getBytes(UTF_8)), out, out, true, false);
         String line = "topic delete-records piped --all -b " + cluster.node().kafka();
 
-        assertThat(new OttlaCli(console).execute(line.split(" "))).isEqualTo(2);
+        assertThat(new OttlaCli(console).execute(line.split(" "))).isZero();
     }
 
     private static void register(String topic, String fields) throws IOException {

@@ -1,7 +1,6 @@
 package io.ottla.records.search;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.records.codec.UnfitData;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +34,6 @@ record Condition(String part, List<String> path, List<String> camelPath, String 
                         .replaceAll(
                                 next -> Matcher.quoteReplacement(next.group(1).toUpperCase(Locale.ROOT))))
                 .toList();
-        if (operator.equals("!=") && wanted.doubt().isPresent()) {
-            throw new UnfitData(wanted.doubt().get());
-        }
         return new Condition(part, path, camelPath, operator, wanted);
     }
 
@@ -71,7 +67,7 @@ record Condition(String part, List<String> path, List<String> camelPath, String 
     Optional<String> absenceIn(Data data) {
         List<String> steps = stepsIn(data);
         if (any(data, steps, field -> !field.isMissingNode())) {
-            return wanted.doubt().filter(doubt -> !holdsFor(data));
+            return wanted.doubt().filter(doubt -> holdsFor(data) == operator.equals("!="));
         }
         Set<String> names = new LinkedHashSet<>();
         for (int length = steps.size() - 1; length >= 0 && names.isEmpty(); length--) {

@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte[]>> {
     private static final String PUNCTUATION = ":,{}[]";
 
-    /** Every condition is tried on every record (safety rule X1). */
-    private static final int MAX_CONDITION_CHARS = 10_000;
-
     private final RecordDecoder decoder;
     private final Optional<String> key;
     private final Optional<Wanted> text;
@@ -94,15 +91,12 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
      * @param key the whole key, in any of its readings
      * @param text a part of the key, the value or a header, in any case
      * @param where conditions on fields
-     * @throws UnfitData if a condition cannot be read, or is too long
+     * @throws UnfitData if a condition cannot be read
      */
     public RecordFilter(RecordDecoder decoder, Optional<String> key, Optional<String> text, List<String> where) {
         this.decoder = decoder;
         this.key = key;
         this.text = text.map(Wanted::of);
-        if (where.stream().mapToLong(String::length).sum() > MAX_CONDITION_CHARS) {
-            throw new UnfitData("the conditions have more than " + MAX_CONDITION_CHARS + " characters");
-        }
         conditions = where.stream()
                 .map(String::strip)
                 .filter(one -> !one.isEmpty())

@@ -1,6 +1,7 @@
 package io.ottla.records.search;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.TopicPartition;
@@ -49,5 +50,10 @@ public final class TimeSearch {
     /** The offsets of those records. A partition without one is absent. */
     public Map<TopicPartition, Long> found() {
         return Map.copyOf(found);
+    }
+
+    /** The partitions that are still searched. */
+    public List<TopicPartition> unfinished() {
+        return List.copyOf(open.keySet());
     }
 }

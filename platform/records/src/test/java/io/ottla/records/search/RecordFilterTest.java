@@ -107,11 +107,11 @@ class RecordFilterTest {
     }
 
     @Test
-    void refusesConditionsThatAreTooLong() {
-        assertThat(filter(null, null, "a=b" + " ".repeat(9_996) + "c").isEmpty())
-                .isFalse();
-        assertThatThrownBy(() -> filter(null, null, "a=b" + " ".repeat(150_000) + "c"))
-                .hasMessage("the conditions have more than 10000 characters");
+    void takesLongConditions() {
+        RecordFilter filter = filter(null, null, "city != Bonn and ".repeat(10_000) + "city != Ulm");
+
+        assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER))))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -221,15 +221,17 @@ class RecordFilterTest {
         assertThat(filter.undecoded()).isZero();
     }
 
-    @Test
-    void anOrWithinAValueIsRefusedOrNamed() {
-        RecordFilter filter = filter(null, null, "city = Bonn or Köln");
+    @ParameterizedTest
+    @ValueSource(strings = {"=", "!="})
+    void anOrWithinAValueIsNamedUntilARecordHasThatValue(String operator) {
+        RecordFilter filter = filter(null, null, "city " + operator + " Bonn or Köln");
 
-        filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER)));
-
+        assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes(ORDER))))
+                .isEqualTo(operator.equals("!="));
         assertThat(filter.absentField().orElse("")).contains("'Bonn or Köln' is one value");
-        assertThatThrownBy(() -> filter(null, null, "city != Bonn or Köln")).hasMessageContaining("is one value");
-        assertThat(filter(null, null, "city != 'Bonn or Köln'").isEmpty()).isFalse();
+
+        filter.test(TestRecords.record("t", null, TestRecords.bytes("{\"city\":\"Bonn or Köln\"}")));
+        assertThat(filter.absentField()).isEmpty();
     }
 
     private RecordFilter filter(String key, String text, String where) {

@@ -93,7 +93,7 @@ final class GroupResetCommand implements Callable<Integer> {
         if (allTopics != topics.isEmpty()) {
             throw new UsageError("give either --topic or --all-topics");
         }
-        ResetTarget target = targets.target(new Times(Clock.systemUTC()));
+        ResetTarget target = targets.target(new Times(Clock.systemUTC(), console.err()::println));
         List<TopicSelection> selections = topics.stream()
                 .map(topic -> TopicSelection.parse("--topic", topic))
                 .toList();

@@ -30,6 +30,14 @@ public final class ClusterOptions {
     @Mixin
     private CredentialOptions credentials;
 
+    /** For a command that has no such options itself. */
+    static ClusterOptions of(CredentialOptions credentials, String brokers) {
+        ClusterOptions options = new ClusterOptions();
+        options.credentials = credentials;
+        options.bootstrap = brokers;
+        return options;
+    }
+
     /** The brokers to ask first: those of the option, else those of the user's file, else the default. */
     String bootstrap() {
         return bootstrap != null ? bootstrap : credentials.brokers().orElse(DEFAULT_BOOTSTRAP);

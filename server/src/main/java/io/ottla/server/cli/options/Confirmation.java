@@ -30,7 +30,7 @@ public final class Confirmation {
         if (yes) {
             return;
         }
-        if (!console.errIsTerminal() || !console.inIsTerminal()) {
+        if (!console.errIsTerminal()) {
             throw new UsageError("nothing was changed; confirm at a terminal, or add --yes");
         }
         console.err().print("Type " + Words.oneLine(name) + " to go on: ");

@@ -6,6 +6,7 @@ import io.ottla.records.SchemaCatalog;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.serdes.registry.RegistryCredentials;
 import io.ottla.serdes.registry.RegistryException;
+import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.UsageError;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -31,7 +34,7 @@ public final class RegistryAddress {
             paramLabel = "URL",
             description =
                     "The schema registry, which is a node's HTTP port (default: that of the profile or the client config;"
-                            + " else, if the brokers are on loopback, http://127.0.0.1:8080, or https with TLS settings).")
+                            + " else http://127.0.0.1:8080, or https with TLS settings, if it belongs to the brokers).")
     private @Nullable String registry;
 
     @Option(
@@ -83,8 +86,16 @@ public final class RegistryAddress {
         }
     }
 
-    /** This machine's registry may be another cluster's, whose ids mean other schemas. */
     String url(CredentialOptions credentials, Optional<String> brokers) {
+        return url(credentials, brokers, address -> serves(credentials.url(null), credentials, address));
+    }
+
+    /**
+     * This machine's registry may be another cluster's, whose ids mean other schemas.
+     *
+     * @param servedLocally asks whether it is the registry of these brokers
+     */
+    String url(CredentialOptions credentials, Optional<String> brokers, Predicate<String> servedLocally) {
         Optional<String> named = Optional.ofNullable(registry)
                 .or(() -> credentials.address(IN_FILE, brokers))
                 .or(() -> credentials.address(Profiles.URL, brokers));
@@ -93,12 +104,35 @@ public final class RegistryAddress {
         if (credentials.setting(IN_FILE).isPresent()) {
             isLocal = isLocal.and(address -> address.endsWith(":9092"));
         }
+        // The login of a profile goes only to that profile's addresses.
+        if (credentials.profile().isEmpty()) {
+            isLocal = isLocal.or(servedLocally);
+        }
         if (named.isEmpty() && brokers.isPresent() && !isLocal.test(brokers.get())) {
             throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
                     + " is not known; name it with --url URL, or with " + IN_FILE
                     + " in a client config for those brokers");
         }
         return credentials.url(named.orElse(null));
+    }
+
+    /** Whether the registry at a URL has the cluster id of these brokers. False if either does not tell. */
+    public boolean serves(String registryUrl, CredentialOptions credentials, String brokers) {
+        try {
+            String id = new RegistryConnection(
+                            List.of(URI.create(registryUrl)),
+                            credentials.forHttp(registryUrl, config),
+                            TIMEOUT,
+                            TIMEOUT)
+                    .get("/v1/metadata/id")
+                    .at("/scope/clusters/kafka-cluster")
+                    .asText();
+            try (Admin admin = ClusterOptions.of(credentials, brokers).admin()) {
+                return id.equals(Await.result(admin.describeCluster().clusterId()));
+            }
+        } catch (KafkaException | CommandFailure unknown) {
+            return false;
+        }
     }
 
     private RegistryConnection connect(CredentialOptions credentials) {

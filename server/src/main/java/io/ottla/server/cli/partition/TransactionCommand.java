@@ -89,7 +89,7 @@ public final class TransactionCommand extends CommandGroup {
             @Mixin OutputOptions output) {
         Instant old = before == null
                 ? Instant.now().minus(OpenTransactions.HANGS_AFTER)
-                : new Times(Clock.systemUTC()).parse("--before", before);
+                : new Times(Clock.systemUTC(), console.err()::println).parse("--before", before);
         OpenTransactions.Search search =
                 Topics.with(cluster, topic, admin -> new OpenTransactions(admin).search(topic, old.toEpochMilli()));
         List<OpenTransactions.Open> rows = search.transactions().stream()

@@ -1,6 +1,7 @@
 package io.ottla.server.cli.records;
 
 import io.ottla.server.cli.command.Present;
+import java.io.PrintStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,12 +24,17 @@ final class LastRecordsReader {
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> starts;
     private final Map<TopicPartition, Long> ends;
+    private final PrintStream err;
 
     LastRecordsReader(
-            Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+            Consumer<byte[], byte[]> consumer,
+            Map<TopicPartition, Long> starts,
+            Map<TopicPartition, Long> ends,
+            PrintStream err) {
         this.consumer = consumer;
         this.starts = starts;
         this.ends = ends;
+        this.err = err;
     }
 
     /** The last records over all partitions by time, at most so many. Leaves the consumer assigned to all, at their ends. */
@@ -67,7 +73,7 @@ final class LastRecordsReader {
             consumer.seek(partition, from(partition, span));
             last.put(partition, new ArrayDeque<>());
         }
-        PollsToEnd polls = new PollsToEnd(consumer, ends);
+        PollsToEnd polls = new PollsToEnd(consumer, ends, err);
         while (polls.hasMore()) {
             for (ConsumerRecord<byte[], byte[]> record : polls.next()) {
                 keep(Present.in(last, new TopicPartition(record.topic(), record.partition())), record, count);

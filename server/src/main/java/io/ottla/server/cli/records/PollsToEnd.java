@@ -3,6 +3,7 @@ package io.ottla.server.cli.records;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Present;
 import io.ottla.server.cli.output.Words;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.stream.StreamSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Polls a consumer's partitions up to their ends. It counts idle polls instead of time, because printing may block on a pager. */
 final class PollsToEnd {
@@ -18,18 +20,20 @@ final class PollsToEnd {
 
     private final Consumer<byte[], byte[]> consumer;
     private final Map<TopicPartition, Long> ends;
+    private final PrintStream err;
     private int idlePolls;
 
-    PollsToEnd(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends) {
+    PollsToEnd(Consumer<byte[], byte[]> consumer, Map<TopicPartition, Long> ends, PrintStream err) {
         this.consumer = consumer;
         this.ends = ends;
+        this.err = err;
     }
 
     boolean hasMore() {
         return consumer.assignment().stream().anyMatch(partition -> left(partition) > 0);
     }
 
-    /** Pauses the partitions that are at their ends. Throws a {@link CommandFailure} if the others stand still. */
+    /** Pauses the partitions that are at their ends. */
     List<ConsumerRecord<byte[], byte[]>> next() {
         consumer.pause(
                 consumer.assignment().stream().filter(one -> left(one) == 0).toList());
@@ -41,15 +45,33 @@ final class PollsToEnd {
                 .toList();
         idlePolls = left() == before ? idlePolls + 1 : 0;
         if (idlePolls > PATIENCE.dividedBy(POLL)) {
-            List<Integer> silent = consumer.assignment().stream()
-                    .filter(one -> left(one) > 0)
-                    .map(TopicPartition::partition)
-                    .sorted()
-                    .toList();
-            throw new CommandFailure("partition " + Words.commas(silent) + " has sent nothing for "
-                    + PATIENCE.toSeconds() + " s; its leader may be down, or the topic deleted");
+            idlePolls = 0;
+            remarkSilence(
+                    consumer,
+                    consumer.assignment().stream().filter(one -> left(one) > 0).toList(),
+                    err);
         }
         return records;
+    }
+
+    /** Says that the command waits on. Throws a {@link CommandFailure} if the topic is gone, because that wait would never end. */
+    static void remarkSilence(Consumer<byte[], byte[]> consumer, List<TopicPartition> silent, PrintStream err) {
+        String topic = silent.get(0).topic();
+        if (isDeleted(consumer, topic)) {
+            throw new CommandFailure("topic '" + topic + "' was deleted");
+        }
+        err.println("ottla: nothing has come for " + PATIENCE.toSeconds()
+                + " s; still waiting for the leader of partition "
+                + Words.commas(
+                        silent.stream().map(TopicPartition::partition).sorted().toList()));
+    }
+
+    private static boolean isDeleted(Consumer<byte[], byte[]> consumer, String topic) {
+        try {
+            return consumer.partitionsFor(topic, POLL).isEmpty();
+        } catch (RetriableException unknownNow) {
+            return false;
+        }
     }
 
     private long left() {

@@ -123,7 +123,7 @@ public final class TailCommand implements Callable<Integer> {
             boolean committedOnly = String.valueOf(settings.get(ConsumerConfig.ISOLATION_LEVEL_CONFIG))
                     .strip()
                     .equalsIgnoreCase("read_committed");
-            TailReader reader = TailReader.of(cluster, consumer, topic, partition, committedOnly);
+            TailReader reader = TailReader.of(cluster, consumer, topic, partition, committedOnly, console.err());
             reader.endAt(end);
             reader.remarks(start).forEach(remark -> console.err().println("ottla: " + remark));
             console.out().print(csv ? Csv.HEADING : "");
@@ -145,14 +145,15 @@ public final class TailCommand implements Callable<Integer> {
         if (from == null) {
             return new TailStart.LastRecords(max == null ? LAST_RECORDS : max);
         }
-        return TailStart.parse("--from", from, new Times(Clock.systemUTC()));
+        return TailStart.parse("--from", from, new Times(Clock.systemUTC(), console.err()::println));
     }
 
     private TailStart end() {
         if (until != null && follow) {
             throw new UsageError("--until cannot be combined with --follow");
         }
-        return TailStart.parse("--until", until == null ? "end" : until, new Times(Clock.systemUTC()));
+        return TailStart.parse(
+                "--until", until == null ? "end" : until, new Times(Clock.systemUTC(), console.err()::println));
     }
 
     private Function<ConsumerRecord<byte[], byte[]>, byte[]> style(Decodings decodings) {

@@ -9,6 +9,7 @@ import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Words;
 import io.ottla.server.cli.topic.Topics;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class TailReader {
     private static final long LARGEST_LIKELY_OFFSET = 1_000_000_000_000L;
 
     private final Consumer<byte[], byte[]> consumer;
+    private final PrintStream err;
     private final boolean wholeTopic;
     private final Map<TopicPartition, Long> starts;
     private final Map<TopicPartition, Long> ends;
@@ -48,8 +50,10 @@ final class TailReader {
             Consumer<byte[], byte[]> consumer,
             List<TopicPartition> partitions,
             boolean wholeTopic,
-            Map<TopicPartition, Long> written) {
+            Map<TopicPartition, Long> written,
+            PrintStream err) {
         this.consumer = consumer;
+        this.err = err;
         this.wholeTopic = wholeTopic;
         this.written = new HashMap<>(written);
         this.starts = consumer.beginningOffsets(partitions);
@@ -63,7 +67,8 @@ final class TailReader {
             Consumer<byte[], byte[]> consumer,
             String topic,
             @Nullable Integer partition,
-            boolean committedOnly) {
+            boolean committedOnly,
+            PrintStream err) {
         List<TopicPartition> all = partitions(cluster, consumer, topic);
         List<TopicPartition> wanted = partition == null ? all : List.of(new TopicPartition(topic, partition));
         if (partition != null && !all.containsAll(wanted)) {
@@ -71,7 +76,7 @@ final class TailReader {
                     "topic '" + topic + "' has partitions 0 to " + (all.size() - 1) + ", but no " + partition);
         }
         return new TailReader(
-                consumer, wanted, partition == null, committedOnly ? highWatermarks(cluster, wanted) : Map.of());
+                consumer, wanted, partition == null, committedOnly ? highWatermarks(cluster, wanted) : Map.of(), err);
     }
 
     private static Map<TopicPartition, Long> highWatermarks(ClusterOptions cluster, List<TopicPartition> partitions) {
@@ -133,7 +138,7 @@ final class TailReader {
     /** Prints from the start on, to the present end or for ever, until the printer has enough. */
     void read(TailStart start, boolean follow, RecordPrinter printer) {
         boolean wantsMore = begin(start, printer);
-        PollsToEnd polls = new PollsToEnd(consumer, ends);
+        PollsToEnd polls = new PollsToEnd(consumer, ends, err);
         while (wantsMore && (follow || polls.hasMore())) {
             wantsMore = printer.print(follow ? followed() : polls.next());
         }
@@ -177,7 +182,7 @@ final class TailReader {
     /** Sets the positions; what must be printed to get there is printed. */
     private boolean begin(TailStart start, RecordPrinter printer) {
         if (start instanceof TailStart.LastRecords last) {
-            return printer.print(new LastRecordsReader(consumer, starts, ends).read(last.count()));
+            return printer.print(new LastRecordsReader(consumer, starts, ends, err).read(last.count()));
         }
         positions(start).forEach(consumer::seek);
         return true;
@@ -210,8 +215,7 @@ final class TailReader {
         while (!search.isDone()) {
             long began = System.nanoTime();
             if (!search.advance(() -> System.nanoTime() - began > PollsToEnd.PATIENCE.toNanos())) {
-                throw new CommandFailure(
-                        "the search for the time stands still, because a partition's leader does not answer");
+                PollsToEnd.remarkSilence(consumer, search.unfinished(), err);
             }
         }
         consumer.resume(consumer.assignment());

@@ -53,14 +53,16 @@ class CredentialOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:9092", "localhost:19092,127.0.0.2:9093", "[::1]:9092"})
     void brokersOnLoopbackKeepTheDefaultRegistry(String brokers) {
-        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers)))
+        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> false))
                 .isEqualTo("http://127.0.0.1:8080");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1:9092", "127.0.0.1:9092,192.0.2.1:9092"})
-    void brokersElsewhereHaveNoDefaultRegistry(String brokers) {
-        assertThatThrownBy(() -> new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers)))
+    void brokersElsewhereHaveTheDefaultRegistryOnlyIfItIsTheirs(String brokers) {
+        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), brokers::equals))
+                .isEqualTo("http://127.0.0.1:8080");
+        assertThatThrownBy(() -> new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> false))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll(brokers, "--url", "schema.registry.url");
     }
@@ -75,7 +77,7 @@ class CredentialOptionsTest {
         CredentialOptions options =
                 CommandLine.populateCommand(new CredentialOptions(), "--client-config", config.toString());
 
-        String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"));
+        String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"), any -> false);
 
         assertThat(url).isEqualTo("https://registry.example");
         assertThat(RegistryAccess.ofClientConfig(options, URI.create(url))
@@ -91,10 +93,11 @@ class CredentialOptionsTest {
                 "bootstrap.servers=a:9092,b:9092\nschema.registry.url=http://a:8080");
         CredentialOptions options = CommandLine.populateCommand(new CredentialOptions(), "--client-config=" + config);
 
-        assertThat(new RegistryAddress().url(options, Optional.of("b:9092"))).isEqualTo("http://a:8080");
-        assertThat(new RegistryAddress().url(options, Optional.of("localhost:9092")))
+        assertThat(new RegistryAddress().url(options, Optional.of("b:9092"), any -> false))
+                .isEqualTo("http://a:8080");
+        assertThat(new RegistryAddress().url(options, Optional.of("localhost:9092"), any -> false))
                 .isEqualTo("http://127.0.0.1:8080");
-        assertThatThrownBy(() -> new RegistryAddress().url(options, Optional.of("127.0.0.1:24092")))
+        assertThatThrownBy(() -> new RegistryAddress().url(options, Optional.of("127.0.0.1:24092"), any -> false))
                 .hasMessageContaining("--url");
     }
 
