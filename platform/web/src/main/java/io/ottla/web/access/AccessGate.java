@@ -2,6 +2,7 @@ package io.ottla.web.access;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import akka.http.javadsl.model.HttpHeader;
 import akka.http.javadsl.model.HttpRequest;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
@@ -9,6 +10,7 @@ import io.ottla.web.Caller;
 import io.ottla.web.ConsoleRequests;
 import io.ottla.web.Exchange;
 import io.ottla.web.Gate;
+import io.ottla.web.JsonError;
 import io.ottla.web.endpoint.StreamGuard;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.peer.NodeKey;
@@ -142,6 +144,12 @@ public final class AccessGate implements Gate {
     }
 
     private Passage authenticate(HttpRequest request) {
+        if (!Gate.isPublic(request) && Presented.hasExpiredCertificate(request)) {
+            // A client with a renewed certificate shows it only on a new connection.
+            return new Passage.Answered(JsonError.response(
+                            StatusCodes.UNAUTHORIZED, "The client certificate has expired, or is not valid yet")
+                    .addHeader(HttpHeader.parse("Connection", "close")));
+        }
         return cluster.isPresent() ? cluster.get().pass(request) : callers.pass(request);
     }
 
@@ -150,7 +158,10 @@ public final class AccessGate implements Gate {
         if (passage instanceof Passage.Pending pending) {
             return new Passage.Pending(pending.decision().thenApply(decided -> rechecked(request, decided)));
         }
-        if (passage instanceof Passage.Through through && (cluster.isPresent() || !callers.areAnybody())) {
+        if (passage instanceof Passage.Through through
+                && (cluster.isPresent()
+                        || !callers.areAnybody()
+                        || Presented.certificate(request).isPresent())) {
             String principal = Caller.of(through.request());
             StreamLogin login =
                     new StreamLogin(() -> hasUnexpiredJwt(request), () -> admits(authenticate(request), principal));

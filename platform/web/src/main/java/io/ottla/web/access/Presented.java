@@ -3,6 +3,7 @@ package io.ottla.web.access;
 import akka.http.javadsl.model.AttributeKeys;
 import akka.http.javadsl.model.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
@@ -44,6 +45,19 @@ final class Presented {
                 return Optional.empty();
             }
         });
+    }
+
+    /** Whether its certificate is outside its dates. A resumed session or an open connection outlasts the handshake's check. */
+    static boolean hasExpiredCertificate(HttpRequest request) {
+        try {
+            Optional<X509Certificate> certificate = certificate(request);
+            if (certificate.isPresent()) {
+                certificate.get().checkValidity();
+            }
+            return false;
+        } catch (CertificateException notValidNow) {
+            return true;
+        }
     }
 
     private static Optional<String> authorization(HttpRequest request, String scheme) {

@@ -11,6 +11,7 @@ import io.ottla.web.Gate;
 import io.ottla.web.LargeHeadsTest;
 import io.ottla.web.RouteSource;
 import io.ottla.web.RunningFront;
+import io.ottla.web.peer.NodeKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -48,7 +51,12 @@ class TlsTest {
 
     @BeforeAll
     static void makeACertificate() throws Exception {
-        store = folder.resolve("store.p12");
+        store = make("store.p12", "-0d");
+    }
+
+    /** A key whose certificate is valid for two days from this start. */
+    private static Path make(String name, String start) throws Exception {
+        Path file = folder.resolve(name);
         Process keytool = new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")
                                 .toString(),
@@ -66,12 +74,50 @@ class TlsTest {
                         "-storetype",
                         "PKCS12",
                         "-keystore",
-                        store.toString(),
+                        file.toString(),
+                        "-startdate",
+                        start,
                         "-storepass",
                         PASSWORD))
                 .inheritIO()
                 .start();
         assertThat(keytool.waitFor()).isZero();
+        return file;
+    }
+
+    /** The JDK checks the dates neither in a resumed session nor, as here, of a certificate that is itself in the trust store. */
+    @Test
+    void refusesAnExpiredClientCertificateThatTheHandshakeLetsPass() throws Exception {
+        Path expired = make("expired.p12", "-3d");
+        Tls tls = tls(Map.of(
+                        "ssl.keystore.location",
+                        store.toString(),
+                        "ssl.keystore.type",
+                        "PKCS12",
+                        "ssl.keystore.password",
+                        PASSWORD,
+                        "ssl.truststore.location",
+                        expired.toString(),
+                        "ssl.truststore.type",
+                        "PKCS12",
+                        "ssl.truststore.password",
+                        PASSWORD,
+                        "ssl.client.auth",
+                        "required"))
+                .orElseThrow();
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(KeyStore.getInstance(expired.toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
+        Sites sites = new Sites(List.of(), Optional.empty());
+        try (RunningFront front = RunningFront.guarded(
+                system -> new FrontAccess(
+                        Optional.of(tls.server()),
+                        AccessGate.of(
+                                system, Optional.empty(), Optional.empty(), Optional.empty(), sites, NodeKey::random)),
+                HELLO)) {
+            assertThat(call(client(keys.getKeyManagers()), front))
+                    .contains("401")
+                    .contains("expired");
+        }
     }
 
     @Test
@@ -171,7 +217,7 @@ class TlsTest {
                 .body();
     }
 
-    private static HttpClient client() throws Exception {
+    private static HttpClient client(KeyManager... keys) throws Exception {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(store)) {
             trusted.load(in, PASSWORD.toCharArray());
@@ -179,7 +225,7 @@ class TlsTest {
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        context.init(keys, trust.getTrustManagers(), null);
         return HttpClient.newBuilder().sslContext(context).build();
     }
 }
