@@ -23,13 +23,16 @@ public record TokenRules(
     /** The rules without any setting. */
     public static final TokenRules DEFAULT = of(Map.of());
 
-    /** The groups travel in a header between nodes, and every connection keeps them. Entra ID's 200 ids need 7,400. */
-    static final int MAX_GROUPS_CHARS = 8_000;
+    /**
+     * The groups travel in a header between nodes, which may have 192 KiB after two rounds of Base64. None is left out, because any may
+     * have a denial. 500 distinguished names of Active Directory need about 50,000.
+     */
+    static final int MAX_GROUPS_CHARS = 64_000;
 
     private static final Set<String> REFRESH_TYPES = Set.of("Refresh", "Offline");
     private static final String GROUPS_CLAIM = "ottla.token.groups.claim";
 
-    /** The token is genuine, but logs nobody in. The message is for the log and quotes no claim's value. */
+    /** The token is genuine, but logs nobody in. The message is for the log and quotes no claim but the user's name. */
     public static final class Refusal extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -72,7 +75,7 @@ public record TokenRules(
         if (!(value instanceof String name) || name.isBlank()) {
             throw new Refusal("the token lacks the claim " + claim + ", or its value is blank or no text");
         }
-        return Identity.ofUser(userPrefix + name, groups(claims));
+        return Identity.ofUser(userPrefix + name, groups(claims, userPrefix + name));
     }
 
     /** The scopes in a claim, which is a list or a text with spaces. */
@@ -100,7 +103,7 @@ public record TokenRules(
     }
 
     /** A client can leave the claim out by asking for fewer scopes, and issuers omit long lists. So its absence proves nothing. */
-    private Optional<Set<String>> groups(JwtClaims claims) throws Refusal {
+    private Optional<Set<String>> groups(JwtClaims claims, String user) throws Refusal {
         if (groupsClaim.isEmpty()) {
             return Identity.NO_GROUPS;
         }
@@ -118,8 +121,8 @@ public record TokenRules(
         names.remove("");
         Optional<Set<String>> groups = Optional.of(names);
         if (Identity.groupsText(groups).length() > MAX_GROUPS_CHARS) {
-            throw new Refusal("the groups in the claim " + groupsClaim.get() + " (" + GROUPS_CLAIM + ") have more than "
-                    + MAX_GROUPS_CHARS + " characters; let the issuer send fewer");
+            throw new Refusal("the groups of " + user + " in the claim " + groupsClaim.get() + " (" + GROUPS_CLAIM
+                    + ") have more than " + MAX_GROUPS_CHARS + " characters; let the issuer send fewer");
         }
         return groups;
     }

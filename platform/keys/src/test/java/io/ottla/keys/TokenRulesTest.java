@@ -72,7 +72,8 @@ class TokenRulesTest {
     void boundsTheGroups() throws Exception {
         String most = "'login':'a','realm.roles':'" + "g".repeat(TokenRules.MAX_GROUPS_CHARS);
         assertThat(identify(NAMED, most + "'")).startsWith("Groups:g");
-        assertThatThrownBy(() -> identify(NAMED, most + "g'")).hasMessageContaining("more than 8000 characters");
+        assertThatThrownBy(() -> identify(NAMED, most + "g'"))
+                .hasMessageContainingAll("groups of sso:a", "more than 64000 characters");
     }
 
     @Test

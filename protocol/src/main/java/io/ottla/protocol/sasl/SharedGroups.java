@@ -4,10 +4,11 @@ import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.stream.Collectors;
 
 /**
- * Lets all logins with the same groups hold one set (safety rule X1). A token may list 30 KB of them, which is ten times what a connection
- * counts with. A set is forgotten with its last login. Thread-safe.
+ * Lets all logins with the same groups hold one set, and all sets one copy of a name (safety rule X1). A token may list hundreds of
+ * groups, which take many times what a connection counts with. A set is forgotten with its last login. Thread-safe.
  */
 final class SharedGroups {
     private static final Map<Set<String>, WeakReference<Set<String>>> IN_USE = new WeakHashMap<>();
@@ -20,7 +21,8 @@ final class SharedGroups {
         if (shared != null) {
             return shared;
         }
-        IN_USE.put(groups, new WeakReference<>(groups));
-        return groups;
+        Set<String> first = groups.stream().map(String::intern).collect(Collectors.toUnmodifiableSet());
+        IN_USE.put(first, new WeakReference<>(first));
+        return first;
     }
 }
