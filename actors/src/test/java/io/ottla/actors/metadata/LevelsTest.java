@@ -137,6 +137,7 @@ class LevelsTest {
             case FIRST_COPY -> "a mirror's [first copy](mirror.md#the-first-copy) that skips expired records";
             case LOG_REPORTS -> "elections that compare the replicas' logs, unless all brokers read this level";
             case LOG_NOTES -> "[lasting names](formats.md#log-directories) for the files of a log";
+            case USER_RECEIPTS -> "[receipts](security/tokens.md#where-groups-apply) that outlast a change of groups";
         };
     }
 }

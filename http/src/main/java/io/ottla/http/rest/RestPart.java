@@ -130,6 +130,7 @@ public final class RestPart implements Part {
                 .instanceTimeout(Duration.ofMillis(settings.getInt("consumer.instance.timeout.ms")))
                 .readMemory(readMemory(node))
                 .meters(node.meters())
+                .allows(node::allows)
                 .ignoreResets(settings.getBoolean("consumer.ignore.resets"))
                 .build();
     }

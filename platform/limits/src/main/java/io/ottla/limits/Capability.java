@@ -49,7 +49,9 @@ public enum Capability {
     LOG_REPORTS(4),
 
     /** A log's notes are one file, and none of its files has a temporary name. Older versions would not read them. */
-    LOG_NOTES(5);
+    LOG_NOTES(5),
+    /** The receipt of a lease is signed for its user alone. Older versions verify it with the caller's groups. */
+    USER_RECEIPTS(5);
 
     private final int level;
 

@@ -50,6 +50,18 @@ public final class MemberService implements AutoCloseable {
     private record Routed(
             Call call, MemberId id, ByteString body, boolean isRead, Supplier<CompletionStage<HttpResponse>> here) {}
 
+    /** The member's clients have other rights than the call. It is thrown before the call has had any effect. */
+    private static final class OtherGroups extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final transient MemberDescriptor running;
+
+        OtherGroups(MemberDescriptor running) {
+            super("the member reads with other groups", null, false, false);
+            this.running = running;
+        }
+    }
+
     /** A service without members; it connects with the first call. */
     public MemberService(RestSettings settings, Queues queues, ActorSystem<?> system) {
         this.ownership = new Ownership(settings, queues, system);
@@ -145,7 +157,7 @@ public final class MemberService implements AutoCloseable {
                     call.rights().requireStill(AclOperation.READ, AclResource.group(id.group()));
                     return CompletableFuture.completedFuture(Optional.of(action.apply(as(call, kind, client))));
                 })
-                .exceptionallyCompose(failure -> isFenced(failure)
+                .exceptionallyCompose(failure -> isFenced(failure) || Futures.unwrap(failure) instanceof OtherGroups
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(Futures.unwrap(failure)));
     }
@@ -172,11 +184,16 @@ public final class MemberService implements AutoCloseable {
         }
         return locate(routed.call(), routed.id()).thenCompose(member -> {
             if (ownership.isOwn(member)) {
-                return routed.here()
-                        .get()
-                        .exceptionallyCompose(failure -> isFenced(failure)
-                                ? route(routed, attempt + 1)
-                                : CompletableFuture.failedFuture(Futures.unwrap(failure)));
+                return routed.here().get().exceptionallyCompose(failure -> {
+                    if (Futures.unwrap(failure) instanceof OtherGroups other) {
+                        return ownership
+                                .restartAs(other.running, routed.call().caller())
+                                .thenCompose(restarted -> route(routed, attempt + 1));
+                    }
+                    return isFenced(failure)
+                            ? route(routed, attempt + 1)
+                            : CompletableFuture.failedFuture(Futures.unwrap(failure));
+                });
             }
             if (PassedCall.isOne(routed.call().request())) {
                 throw HttpError.of(MemberErrors.MISDIRECTED, "Node " + member.owner() + " owns this consumer instance");
@@ -228,7 +245,7 @@ public final class MemberService implements AutoCloseable {
     /** Under ACLs, another user's member is not found. */
     private CompletionStage<MemberDescriptor> locate(Call call, MemberId id) {
         return ownership.locate(id).thenApply(member -> {
-            if (!mayUse(call, member)) {
+            if (!MemberRights.mayUse(call.rights(), member)) {
                 throw MemberErrors.notFound();
             }
             return member;
@@ -237,14 +254,13 @@ public final class MemberService implements AutoCloseable {
 
     /** Checks the creator again, because another user may have reused the name since the call began. */
     private static <C extends GroupClient> C as(Call call, Class<C> kind, GroupClient client) {
-        if (!kind.isInstance(client) || !mayUse(call, client.descriptor())) {
+        if (!kind.isInstance(client) || !MemberRights.mayUse(call.rights(), client.descriptor())) {
             throw MemberErrors.notFound();
         }
+        if (!MemberRights.clientsSuit(call.rights(), client.descriptor())) {
+            throw new OtherGroups(client.descriptor());
+        }
         return kind.cast(client);
-    }
-
-    private static boolean mayUse(Call call, MemberDescriptor member) {
-        return member.isUsableBy(call.caller(), call.rights().authority().enforcesAcls());
     }
 
     private static boolean isFenced(Throwable failure) {

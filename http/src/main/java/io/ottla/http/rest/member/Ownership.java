@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,10 +85,21 @@ final class Ownership implements AutoCloseable {
     /** Claims the next epoch, unless the member has moved or was deleted. Of two claims, the first in the topic wins. */
     CompletionStage<?> takeOver(MemberDescriptor known) {
         members.requireRoom(known.creator());
+        return advance(known, now -> now.takenOverBy(ownId));
+    }
+
+    /** Starts a member again with a caller's groups. It goes on as after a take-over. */
+    CompletionStage<?> restartAs(MemberDescriptor running, String caller) {
+        return advance(running, now -> now.readingAs(caller));
+    }
+
+    /** Another user may have reused the name, with the same epoch. */
+    private CompletionStage<?> advance(MemberDescriptor known, UnaryOperator<MemberDescriptor> next) {
         return directory
                 .find(known.id())
-                .thenCompose(found -> found.filter(now -> now.epoch() == known.epoch())
-                        .map(now -> directory.put(now.takenOverBy(ownId)))
+                .thenCompose(found -> found.filter(now ->
+                                now.epoch() == known.epoch() && now.creator().equals(known.creator()))
+                        .map(now -> directory.put(next.apply(now)))
                         .orElseGet(() -> CompletableFuture.completedFuture(found)));
     }
 

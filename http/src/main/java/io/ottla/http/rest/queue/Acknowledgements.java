@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.web.Caller;
 import io.ottla.web.Futures;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
@@ -66,8 +67,8 @@ public final class Acknowledgements {
             } else if (receipt == null) {
                 outcome.complete(refused(HttpError.coded(
                         QueueErrors.BAD_RECEIPT,
-                        "The receipt is not valid: this cluster did not give it to " + call.caller() + " for the group "
-                                + group)));
+                        "The receipt is not valid: this cluster did not give it to " + Caller.principal(call.caller())
+                                + " for the group " + group)));
             } else if (said.verdict().needsStoredLease()) {
                 outcome.complete(refused(QueueErrors.needsStoredLeases()));
             } else if (receipt.node() == peers.ownId()) {

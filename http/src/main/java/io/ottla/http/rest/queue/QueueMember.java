@@ -4,6 +4,7 @@ import io.ottla.clients.BrokerConnections;
 import io.ottla.http.rest.queue.state.Leases;
 import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.Capability;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
@@ -156,7 +157,8 @@ final class QueueMember implements Runnable {
                 member,
                 calls,
                 leaseRequests,
-                lease -> lease.receipt(settings.peers().leaseKey(), queue));
+                lease -> lease.receipt(
+                        settings.peers().leaseKey(), queue, settings.allows().test(Capability.USER_RECEIPTS)));
         ShareFetcher fetches = new ShareFetcher(
                 member,
                 leaseRequests,

@@ -1,6 +1,7 @@
 package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.queue.state.Leases.Place;
+import io.ottla.web.Caller;
 import io.ottla.web.peer.NodeKey;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
@@ -19,7 +20,8 @@ record StoredLease(String topic, Uuid topicId, Place place, long number, int dur
         return new StoredLease(topic, topicId, place, number, grantedMs);
     }
 
-    String receipt(NodeKey key, QueueId queue) {
+    /** {@code forUser}: whether all nodes take a receipt that is signed without the caller's groups. */
+    String receipt(NodeKey key, QueueId queue, boolean forUser) {
         String name = String.join(
                 " ",
                 topic,
@@ -28,15 +30,17 @@ record StoredLease(String topic, Uuid topicId, Place place, long number, int dur
                 Long.toString(place.offset(), RADIX),
                 Long.toString(number, RADIX),
                 Long.toString(durationMs, RADIX));
-        return key.signedName(name, context(queue.principal(), queue.group()));
+        return key.signedName(
+                name, context(forUser ? Caller.principal(queue.principal()) : queue.principal(), queue.group()));
     }
 
-    /** The lease of a receipt; empty unless a node gave it to this user for this group. */
-    static Optional<StoredLease> verified(NodeKey key, String receipt, String principal, String group) {
+    /** The lease of a receipt; empty unless a node gave it to this user for this group. One from below level 5 needs the same groups. */
+    static Optional<StoredLease> verified(NodeKey key, String receipt, String caller, String group) {
         if (receipt.length() > MAX_CHARS) {
             return Optional.empty();
         }
-        return key.verifiedName(receipt, context(principal, group))
+        return key.verifiedName(receipt, context(Caller.principal(caller), group))
+                .or(() -> key.verifiedName(receipt, context(caller, group)))
                 .map(name -> name.split(" "))
                 .map(parts -> new StoredLease(
                         parts[0],

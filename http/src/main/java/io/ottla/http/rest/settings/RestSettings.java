@@ -3,10 +3,12 @@ package io.ottla.http.rest.settings;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
 import io.ottla.limits.ByteMeters;
+import io.ottla.limits.Capability;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What the REST proxy may cost, and whom it serves.
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param readMemory the heap for the records that callers read, and for their responses
  * @param meters charge what topic streams read
  * @param ignoreResets whether a completely written response counts as delivered although its connection was reset
+ * @param allows what the cluster's level allows now
  * @param longestProduce a request that produces for so long is answered with 408 and ended
  * @param produceLimits how much requests of version 3 may produce
  * @param tls how the other nodes are called, if they speak TLS
@@ -34,6 +37,7 @@ public record RestSettings(
         ReadMemory readMemory,
         ByteMeters meters,
         boolean ignoreResets,
+        Predicate<Capability> allows,
         Duration longestProduce,
         ProduceLimits produceLimits,
         Optional<HttpsConnectionContext> tls) {

@@ -3,10 +3,12 @@ package io.ottla.http.rest.settings;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
 import io.ottla.limits.ByteMeters;
+import io.ottla.limits.Capability;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Builds {@link RestSettings}, starting from the defaults. */
 public final class RestSettingsBuilder {
@@ -27,6 +29,7 @@ public final class RestSettingsBuilder {
     private ReadMemory readMemory = new ReadMemory(heapShare(HEAP_PERCENT));
     private ByteMeters meters = ByteMeters.NONE;
     private boolean ignoreResets;
+    private Predicate<Capability> allows = capability -> false;
     private Duration longestProduce = Duration.ofDays(1);
     private ProduceLimits produceLimits = ProduceLimits.none();
     private Optional<HttpsConnectionContext> tls = Optional.empty();
@@ -66,6 +69,12 @@ public final class RestSettingsBuilder {
         return this;
     }
 
+    /** Sets {@link RestSettings#allows}. */
+    public RestSettingsBuilder allows(Predicate<Capability> value) {
+        allows = value;
+        return this;
+    }
+
     /** Sets {@link RestSettings#ignoreResets}. */
     public RestSettingsBuilder ignoreResets(boolean value) {
         ignoreResets = value;
@@ -102,6 +111,7 @@ public final class RestSettingsBuilder {
                 readMemory,
                 meters,
                 ignoreResets,
+                allows,
                 longestProduce,
                 produceLimits,
                 tls);

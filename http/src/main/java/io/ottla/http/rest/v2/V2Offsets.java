@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.member.MemberConsumer;
+import io.ottla.http.rest.member.MemberRights;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 
 /** Offsets and positions of a consumer instance. */
 final class V2Offsets {
@@ -27,7 +29,9 @@ final class V2Offsets {
         if (body.path("offsets").isEmpty()) {
             consumer.commitDelivered();
         } else {
-            consumer.commit(offsets(body, 1));
+            var offsets = offsets(body, 1);
+            MemberRights.require(call.rights(), consumer.descriptor(), AclOperation.READ, offsets.keySet());
+            consumer.commit(offsets);
         }
         return V2Consumers.answered(Json.empty(200));
     }
@@ -39,7 +43,9 @@ final class V2Offsets {
         JsonNode body = V2Body.object(bytes, Set.of("partitions"));
         ObjectNode answer = Json.object();
         ArrayNode offsets = answer.putArray("offsets");
-        consumer.committed(Set.copyOf(V2Body.partitions(body)))
+        Set<TopicPartition> partitions = Set.copyOf(V2Body.partitions(body));
+        MemberRights.require(call.rights(), consumer.descriptor(), AclOperation.DESCRIBE, partitions);
+        consumer.committed(partitions)
                 .forEach((partition, offset) -> offsets.addObject()
                         .put("topic", partition.topic())
                         .put("partition", partition.partition())

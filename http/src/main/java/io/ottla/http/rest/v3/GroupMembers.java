@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.member.MemberConsumer;
+import io.ottla.http.rest.member.MemberRights;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.member.Receipt;
 import io.ottla.http.rest.member.state.Interest;
@@ -34,6 +35,7 @@ import java.util.function.Function;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * Creates, reads, streams, commits and deletes consumer group members through any node. Uncommitted records are
@@ -115,7 +117,7 @@ final class GroupMembers {
     private Handler committing() {
         return cluster.in((call, links) -> call.body()
                 .thenCompose(bytes -> members.at(call, id(call), bytes, consumer -> {
-                    commit(consumer, bytes);
+                    commit(call, consumer, bytes);
                     return CompletableFuture.completedFuture(Json.empty(204));
                 })));
     }
@@ -156,7 +158,7 @@ final class GroupMembers {
         }
     }
 
-    private static void commit(MemberConsumer consumer, ByteString bytes) {
+    private static void commit(Call call, MemberConsumer consumer, ByteString bytes) {
         JsonNode body = bytes.isEmpty()
                 ? Json.object()
                 : Json.parse(bytes).orElseThrow(() -> HttpError.of(400, "The request body is not valid JSON"));
@@ -170,6 +172,7 @@ final class GroupMembers {
                     new OffsetAndMetadata(Fields.offset(entry)));
         }
         if (!offsets.isEmpty()) {
+            MemberRights.require(call.rights(), consumer.descriptor(), AclOperation.READ, offsets.keySet());
             consumer.commit(offsets);
         } else {
             consumer.commitDelivered();

@@ -9,7 +9,7 @@ package io.ottla.http.rest.member.state;
  * @param epoch rises with each change of the owner
  * @param settings what it was created with
  * @param interest what it wants to read
- * @param creator the principal that created it, as which it reads
+ * @param creator the user that created it, with the groups with which it reads
  */
 public record MemberDescriptor(
         MemberId id, int owner, long epoch, MemberSettings settings, Interest interest, String creator) {
@@ -21,9 +21,9 @@ public record MemberDescriptor(
         this(id, owner, epoch, settings, interest, ANONYMOUS);
     }
 
-    /** Whether a principal may use it. It reads with its creator's rights, so under ACLs nobody else may. */
-    public boolean isUsableBy(String principal, boolean aclsEnforced) {
-        return !aclsEnforced || creator.equals(principal);
+    /** The same in the next epoch, reading with other groups of its user. */
+    public MemberDescriptor readingAs(String caller) {
+        return new MemberDescriptor(id, owner, epoch + 1, settings, interest, caller);
     }
 
     /** The same, wanting to read something else. */

@@ -1,0 +1,35 @@
+package io.ottla.http.rest.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.http.rest.queue.state.Leases;
+import io.ottla.web.peer.NodeKey;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+
+class StoredLeaseTest {
+    private static final String BEFORE = "Groups:ops User:carol";
+    private static final String AFTER = "Groups:choir,ops User:carol";
+
+    private final NodeKey key = NodeKey.random();
+    private final StoredLease lease = new StoredLease("jobs", new Uuid(1, 2), new Leases.Place(0, 7), 9, 30_000);
+    private final QueueId queue = new QueueId(BEFORE, "workers", "jobs");
+
+    @Test
+    void aReceiptIsValidForItsUserInAnyGroups() {
+        String receipt = lease.receipt(key, queue, true);
+
+        assertThat(StoredLease.verified(key, receipt, AFTER, "workers")).hasValue(lease);
+        assertThat(StoredLease.verified(key, receipt, "Groups:ops User:dave", "workers"))
+                .isEmpty();
+    }
+
+    @Test
+    void belowLevel5AReceiptIsSignedAsOlderNodesVerifyItAndStaysValid() {
+        String receipt = lease.receipt(key, queue, false);
+
+        assertThat(key.verifiedName(receipt, "lease 21 Groups:ops User:carolworkers"))
+                .isPresent();
+        assertThat(StoredLease.verified(key, receipt, BEFORE, "workers")).hasValue(lease);
+    }
+}
