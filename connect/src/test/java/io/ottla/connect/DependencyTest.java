@@ -19,7 +19,7 @@ class DependencyTest {
     static final ArchRule usesOnlyLowerModules = noClasses()
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("io[.]ottla[.](?!(connect|serdes|schemas|parts|clients|web|text)[.]).*");
+            .haveNameMatching("io[.]ottla[.](?!(connect|serdes|schemas|parts|clients|web|limits|text)[.]).*");
 
     @ArchTest
     static final ArchRule decisionsArePure = noClasses()

@@ -134,7 +134,7 @@ public final class SchemaRegistry implements AutoCloseable {
     /**
      * Carries out a command: what it decides is in the log before the answer comes.
      *
-     * @param principal whose share of the room it takes
+     * @param principal whose share of the room it takes, and whom the audit log names
      * @param command decides on the newest state; may throw {@link Refused}; may be called again when another registry was
      *     faster
      * @return fails with {@link RegistryUnavailable} when it is not known whether it was carried out
@@ -151,7 +151,9 @@ public final class SchemaRegistry implements AutoCloseable {
                 return decision.answer();
             });
         }
-        return begun().write(image -> room.require(principal, image, command.apply(view.of(image))));
+        SchemaTrail trail = new SchemaTrail(principal);
+        return begun().write(image -> trail.decided(room.require(principal, image, command.apply(view.of(image)))))
+                .whenComplete(trail::ended);
     }
 
     /**

@@ -117,7 +117,7 @@ record ClusterRestore(
                 "",
                 index.map(one -> "it was saved at " + Instant.ofEpochMilli(one.savedMs()))
                         .orElse("the store has no saved state, so offsets, schemas, quotas and ACLs are lost"));
-        try (Admin admin = context.openAdmin()) {
+        try (Admin admin = context.openAdmin(job)) {
             new SavedSchemas(context, admin).skipIds(job, states, index, false);
             if (index.isPresent()) {
                 OffsetRestore offsets =

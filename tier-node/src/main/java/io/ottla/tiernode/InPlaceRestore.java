@@ -76,7 +76,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
     }
 
     private void restoreSchemas(Job job, SavedStates states) throws IOException {
-        try (Admin admin = context.openAdmin()) {
+        try (Admin admin = context.openAdmin(job)) {
             SavedSchemas registry = new SavedSchemas(context, admin);
             boolean forgot = topic.isEmpty()
                     && new LaterSchemas(registry, states, job)

@@ -7,6 +7,7 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.clients.ClusterClients;
 import io.ottla.limits.Capability;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
@@ -94,7 +95,16 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
 
     /** A client with the node's rights. Blocks. */
     Admin openAdmin() throws IOException {
-        Admin client = node.clients().admin(CLIENT_ID, TIMEOUT);
+        return openAdmin(node.clients());
+    }
+
+    /** The same for a job. The client has the node's rights, and the audit log names the job's caller. */
+    Admin openAdmin(Job job) throws IOException {
+        return openAdmin(node.clients().workingFor(job.caller));
+    }
+
+    private Admin openAdmin(ClusterClients clients) throws IOException {
+        Admin client = clients.admin(CLIENT_ID, TIMEOUT);
         try {
             if (!result(client.describeCluster().clusterId()).equals(node.clusterId())) {
                 throw new IOException(

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.ottla.actors.config.TierSettings;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.AuditLog;
 import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 
@@ -212,12 +215,24 @@ final class TierEndpoints {
             throw HttpError.of(503, "Node " + own + " cannot use the store: " + trouble.text());
         });
         Job job = admit(new Job(own, call.caller(), executes));
+        if (executes) {
+            audit(call);
+        }
         admin.onStore((store, keys) -> {
                     work.run(job, store, keys);
                     return job;
                 })
                 .whenComplete((done, failure) -> job.finish(failure));
         return now(job.report(0));
+    }
+
+    /** A job changes topics at the controller, and not through the Kafka port. */
+    private static void audit(Call call) {
+        AuditLog.Change change =
+                new AuditLog.Change("BeginTierJob", call.request().getUri().path());
+        Stream.of("topic", "from", "in_place", "accept_loss")
+                .forEach(name -> call.query(name).ifPresent(value -> change.with(name, value)));
+        AuditLog.made(new AuditLog.Author(Caller.principal(call.caller()), "tiered storage"), change);
     }
 
     private synchronized Job admit(Job job) {

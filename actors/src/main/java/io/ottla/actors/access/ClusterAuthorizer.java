@@ -2,6 +2,7 @@ package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.security.Acls;
+import io.ottla.limits.AuditLog;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ final class ClusterAuthorizer implements Authorizer {
     @Override
     public boolean allowsAudited(Caller caller, Operation operation, Resource resource, String api) {
         Ruling ruling = decide(caller, operation, resource);
-        AuditLog.write(caller, operation, resource, api, ruling);
+        AuditLog.decided(caller.principal(), ruling.allowed(), () -> ruling.line(caller, operation, resource, api));
         return ruling.allowed();
     }
 

@@ -1,8 +1,10 @@
 package io.ottla.actors.access;
 
 import io.ottla.actors.metadata.security.Acl;
+import io.ottla.limits.AuditLog;
 import java.util.Optional;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
 
 /**
  * An authorization decision with its reason.
@@ -19,5 +21,17 @@ record Ruling(boolean allowed, String rule, Optional<Acl> acl) {
 
     static Ruling by(Acl acl) {
         return new Ruling(acl.permission() == AclPermissionType.ALLOW, "MatchingAcl", Optional.of(acl));
+    }
+
+    /** The line for the audit log, in Kafka's format. */
+    String line(Caller caller, Operation operation, Resource resource, String api) {
+        return "Principal = " + caller.principal() + " is " + (allowed ? "Allowed" : "Denied")
+                + " operation = " + operation + " from host = "
+                + caller.address().getHostAddress()
+                + " on resource = " + SecurityUtils.resourceTypeName(resource.type().aclType)
+                + ":LITERAL:" + resource.type().aclPrefix
+                + resource.name().substring(0, Math.min(resource.name().length(), AuditLog.MAX_NAME_CHARS))
+                + " for request = " + api + " with resourceRefCount = 1 based on rule " + rule
+                + acl.map(decisive -> "(acl=" + decisive.binding() + ")").orElse("");
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.limits.AuditLog;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,7 +212,8 @@ class ClusterAuthorizerTest {
 
     @Test
     void auditLineHasKafkasFormatAndNoLineBreak() {
-        assertThat(AuditLog.line(ALICE, Operation.WRITE, Resource.topic("a\nb"), "Produce", Ruling.DEFAULT_DENY))
+        assertThat(AuditLog.printable(
+                        Ruling.DEFAULT_DENY.line(ALICE, Operation.WRITE, Resource.topic("a\nb"), "Produce")))
                 .isEqualTo(
                         "Principal = User:alice is Denied operation = WRITE from host = 127.0.0.1 on resource ="
                                 + " Topic:LITERAL:a?b for request = Produce with resourceRefCount = 1 based on rule DefaultDeny");

@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.util.ByteString;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.state.Target;
+import io.ottla.limits.AuditLog.Change;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.CallPool;
 import io.ottla.web.endpoint.Endpoint;
@@ -70,49 +71,76 @@ public final class ConnectApi {
     /** The endpoints that need ALTER on the cluster. Validation is one, because it runs a plugin with the caller's settings. */
     public List<Endpoint> altering() {
         return List.of(
-                Endpoint.post("/connectors", "Creates a connector", change(ConnectorChanges::create))
+                Endpoint.post(
+                                "/connectors",
+                                "Creates a connector",
+                                change(ConnectTrail::creation, ConnectorChanges::create))
                         .taking("ConnectorCreation")
                         .answering("Connector")
                         .with(201),
-                Endpoint.delete(ONE, "Deletes a connector", change(ConnectorChanges::delete))
+                Endpoint.delete(
+                                ONE,
+                                "Deletes a connector",
+                                change(ConnectTrail.of("DeleteConnector"), ConnectorChanges::delete))
                         .with(204),
-                Endpoint.put(ONE + "/config", "Creates or reconfigures a connector", change(ConnectorChanges::put))
+                Endpoint.put(
+                                ONE + "/config",
+                                "Creates or reconfigures a connector",
+                                change(ConnectTrail.ofSettings("ConfigureConnector"), ConnectorChanges::put))
                         .taking("ConnectorConfig")
                         .answering("Connector"),
-                Endpoint.patch(ONE + "/config", "Changes some settings", change(ConnectorChanges::patch))
+                Endpoint.patch(
+                                ONE + "/config",
+                                "Changes some settings",
+                                change(ConnectTrail.ofSettings("PatchConnector"), ConnectorChanges::patch))
                         .taking("ConnectorPatch")
                         .answering("Connector"),
-                Endpoint.put(ONE + "/pause", "Pauses a connector", target(Target.PAUSED))
+                Endpoint.put(ONE + "/pause", "Pauses a connector", target("PauseConnector", Target.PAUSED))
                         .with(202),
-                Endpoint.put(ONE + "/resume", "Resumes a connector", target(Target.STARTED))
+                Endpoint.put(ONE + "/resume", "Resumes a connector", target("ResumeConnector", Target.STARTED))
                         .with(202),
-                Endpoint.put(ONE + "/stop", "Stops a connector", target(Target.STOPPED))
+                Endpoint.put(ONE + "/stop", "Stops a connector", target("StopConnector", Target.STOPPED))
                         .with(204),
-                Endpoint.post(ONE + "/restart", "Restarts a connector", change(ConnectorChanges::restart))
+                Endpoint.post(
+                                ONE + "/restart",
+                                "Restarts a connector",
+                                change(ConnectTrail.of("RestartConnector"), ConnectorChanges::restart))
                         .with(204)
                         .asking("includeTasks", "onlyFailed"),
-                Endpoint.post(ONE + "/tasks/{task}/restart", "Restarts a task", change(ConnectorChanges::restartTask))
+                Endpoint.post(
+                                ONE + "/tasks/{task}/restart",
+                                "Restarts a task",
+                                change(ConnectTrail::taskRestart, ConnectorChanges::restartTask))
                         .with(204),
                 Endpoint.post(ONE + "/tasks", "Internal to Kafka's workers", internal()),
                 Endpoint.put(ONE + "/fence", "Internal to Kafka's workers", internal()),
                 Endpoint.put(
                                 ONE + "/topics/reset",
                                 "Empties the list of used topics",
-                                change(ConnectorData::resetTopics))
+                                change(ConnectTrail.of("ResetConnectorTopics"), ConnectorData::resetTopics))
                         .with(202),
-                Endpoint.patch(ONE + "/offsets", "Alters the offsets", change(ConnectorData::alterOffsets))
+                Endpoint.patch(
+                                ONE + "/offsets",
+                                "Alters the offsets",
+                                change(ConnectTrail.of("ChangeConnectorOffsets"), ConnectorData::alterOffsets))
                         .taking("ConnectorOffsets"),
-                Endpoint.delete(ONE + "/offsets", "Resets the offsets", change(ConnectorData::resetOffsets)),
+                Endpoint.delete(
+                        ONE + "/offsets",
+                        "Resets the offsets",
+                        change(ConnectTrail.of("ResetConnectorOffsets"), ConnectorData::resetOffsets)),
                 Endpoint.put(
                                 "/connector-plugins/{plugin}/config/validate",
                                 "Validates a configuration",
-                                change(WorkerCalls::validate))
+                                privileged(WorkerCalls::validate))
                         .taking("ConnectorConfig"),
                 Endpoint.post(
                         "/connector-standby/start",
                         "Starts the connectors that a link has copied",
-                        change(ConnectorChanges::endStandby)),
-                Endpoint.put("/admin/loggers/{logger}", "Sets a log level", change(WorkerCalls::setLevel))
+                        change(request -> new Change("EndStandby", ""), ConnectorChanges::endStandby)),
+                Endpoint.put(
+                                "/admin/loggers/{logger}",
+                                "Sets a log level",
+                                change(ConnectTrail::logLevel, WorkerCalls::setLevel))
                         .taking("ConnectLogLevel")
                         .asking("scope"));
     }
@@ -123,7 +151,7 @@ public final class ConnectApi {
     }
 
     private Handler internal() {
-        return change(request -> {
+        return privileged(request -> {
             throw HttpError.of(
                     400,
                     "This endpoint is internal to Kafka's workers; change the configuration of " + request.name()
@@ -131,8 +159,8 @@ public final class ConnectApi {
         });
     }
 
-    private Handler target(Target target) {
-        return change(request -> ConnectorChanges.target(request, target));
+    private Handler target(String action, Target target) {
+        return change(ConnectTrail.of(action), request -> ConnectorChanges.target(request, target));
     }
 
     private Handler read(Function<Request, HttpResponse> handler) {
@@ -140,7 +168,12 @@ public final class ConnectApi {
                 reads, call -> serve(handler, new Request(call, ByteString.emptyByteString(), node.get())));
     }
 
-    private Handler change(Function<Request, HttpResponse> handler) {
+    private Handler change(Function<Request, Change> described, Function<Request, HttpResponse> handler) {
+        return privileged(request -> ConnectTrail.logged(request, described, handler));
+    }
+
+    /** A handler that leaves no line in the audit log. Each that changes something needs {@link #change}. */
+    private Handler privileged(Function<Request, HttpResponse> handler) {
         Handler allowed = Endpoint.blockingWithBody(changes, (call, body) -> {
             // A browser sends forms and plain text to other sites without asking them first.
             if (!body.isEmpty()

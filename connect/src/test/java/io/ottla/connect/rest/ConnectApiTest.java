@@ -9,6 +9,7 @@ import akka.http.javadsl.model.headers.RawHeader;
 import akka.util.ByteString;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.web.Caller;
+import io.ottla.web.endpoint.Call;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -24,6 +25,21 @@ class ConnectApiTest {
         assertThat(ConnectApi.isTrusted(unknown.addAttribute(
                         AttributeKeys.remoteAddress, RemoteAddress.create(InetAddress.getLoopbackAddress()))))
                 .isTrue();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // A description needs only the path and the body.
+    void theAuditLogGetsNoSettingButTheClass() {
+        String settings = "{\"connector.class\":\"Jdbc\",\"connection.url\":\"hush\",\"topics\":null}";
+        String shown = " on resource = \"db\" with connector.class=\"Jdbc\", connection.url=(hidden), topics=(removed)";
+        Call call = new Call(HttpRequest.create(), Map.of("connector", "db"), null);
+        Request creation =
+                new Request(call, ByteString.fromString("{\"name\":\"db\",\"config\":" + settings + "}"), null);
+        Request patch = new Request(call, ByteString.fromString(settings), null);
+
+        assertThat(ConnectTrail.creation(creation)).hasToString("change = CreateConnector" + shown);
+        assertThat(ConnectTrail.ofSettings("PatchConnector").apply(patch))
+                .hasToString("change = PatchConnector" + shown);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.share.RemoteShares;
+import io.ottla.limits.AuditLog;
 import io.ottla.storage.append.AppendOrigin;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,8 @@ final class DeadLetterQueues {
         }
         if (settings.getBoolean("errors.deadletterqueue.auto.create.topics.enable")) {
             NewTopic wanted = new NewTopic(topic, -1, -1, Map.of(), Map.of(ENABLE, "true"));
-            CompletionStage<?> unused = context.controller().createTopics(List.of(wanted), false, PATIENCE);
+            AuditLog.Author node = new AuditLog.Author("Node:" + context.node().nodeId(), "dead letters");
+            CompletionStage<?> unused = context.controller().createAutomatically(node, List.of(wanted), PATIENCE);
         }
         return Optional.of("it does not exist");
     }

@@ -17,6 +17,7 @@ import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateCommand;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.limits.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -109,7 +110,10 @@ public final class ShareStates {
         }
         if (creatingTopic.compareAndSet(false, true)) {
             controller
-                    .createTopics(List.of(ShareStateTopic.of(node.settings().get())), false, PATIENCE)
+                    .createAutomatically(
+                            new AuditLog.Author("Node:" + node.nodeId(), "share groups"),
+                            List.of(ShareStateTopic.of(node.settings().get())),
+                            PATIENCE)
                     .whenComplete((changed, failure) -> creatingTopic.set(false));
         }
         return Errors.COORDINATOR_NOT_AVAILABLE;

@@ -7,6 +7,7 @@ import io.ottla.http.rest.kafka.ClientPair;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.ProducerBuffers;
 import io.ottla.schemas.LruCache;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Right;
@@ -18,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-/** Runs each call with its caller's own Kafka clients, so that the broker applies the caller's ACLs and quotas. Thread-safe. */
+/**
+ * Runs each call with its caller's own Kafka clients, so that the broker applies the caller's ACLs and quotas, and logs its changes.
+ * If the clients cannot log in as users, a caller has only an admin client of its own, which names it in the audit log. Thread-safe.
+ */
 final class CallerEndpoints implements AutoCloseable {
     private static final int MAX_ACTIVE_USERS = 100;
     private static final int MAX_TABLES = 256;
@@ -60,17 +64,36 @@ final class CallerEndpoints implements AutoCloseable {
     List<Endpoint> all() {
         List<Endpoint> described = table.apply(proxy, Rights.ALL);
         return IntStream.range(0, described.size())
-                .mapToObj(index -> described
-                        .get(index)
-                        .needs(described.get(index).right().orElse(Right.NONE))
-                        .answeredBy(call -> tableOf(call).get(index).handler().handle(call)))
+                .mapToObj(index -> guarded(described.get(index))
+                        .answeredBy(call ->
+                                tableOf(call, described).get(index).handler().handle(call)))
                 .toList();
     }
 
-    private List<Endpoint> tableOf(Call call) {
+    /** If the broker cannot check the callers' rights, an endpoint keeps the default right. */
+    private Endpoint guarded(Endpoint endpoint) {
+        return proxy.settings().clients().actsForUsers()
+                ? endpoint.needs(endpoint.right().orElse(Right.NONE))
+                : endpoint;
+    }
+
+    private List<Endpoint> tableOf(Call call, List<Endpoint> shared) {
+        if (proxy.settings().clients().actsForUsers()) {
+            return tables.get(
+                    call.rights().withApi("REST proxy"),
+                    rights ->
+                            table.apply(new KafkaClients(proxy, () -> pool.get(rights.principal(), nowMs())), rights));
+        }
+        if (call.caller().equals(Caller.ANONYMOUS)) {
+            return shared;
+        }
         return tables.get(
-                call.rights().withApi("REST proxy"),
-                rights -> table.apply(new KafkaClients(proxy, () -> pool.get(rights.principal(), nowMs())), rights));
+                new Rights(Rights.ALL.authority(), call.caller(), Rights.ALL.address(), Rights.ALL.api()),
+                rights -> table.apply(
+                        proxy.settings().clients().vouches()
+                                ? proxy.administeredBy(() -> pool.find(rights.principal(), nowMs()))
+                                : proxy,
+                        rights));
     }
 
     private static long nowMs() {

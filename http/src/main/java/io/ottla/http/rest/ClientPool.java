@@ -3,6 +3,7 @@ package io.ottla.http.rest;
 import io.ottla.web.endpoint.HttpError;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -25,15 +26,21 @@ final class ClientPool<T> {
     }
 
     /** A principal's clients. Throws an {@link HttpError} with status 429 if the pool is full of active ones. */
-    synchronized T get(String principal, long nowMs) {
+    T get(String principal, long nowMs) {
+        return find(principal, nowMs)
+                .orElseThrow(() -> HttpError.of(
+                        429, capacity + " users are active on this node's REST proxy; retry, or use another node"));
+    }
+
+    /** A principal's clients; empty if the pool is full of active ones. */
+    synchronized Optional<T> find(String principal, long nowMs) {
         Used<T> known = byLastUse.remove(principal);
         if (byLastUse.size() >= capacity && !closeEldest(nowMs - MIN_IDLE_MS)) {
-            throw HttpError.of(
-                    429, capacity + " users are active on this node's REST proxy; retry, or use another node");
+            return Optional.empty();
         }
         T clients = known == null ? open.apply(principal) : known.clients();
         byLastUse.put(principal, new Used<>(clients, nowMs));
-        return clients;
+        return Optional.of(clients);
     }
 
     /** Closes the clients that have been idle for so long, and for a few seconds at least. */

@@ -127,10 +127,6 @@ public final class RestProxy implements RouteSource, AutoCloseable {
             all.addAll(V2Endpoints.of(acting, sending, service, formats));
             return all;
         };
-        if (!kafka.settings().clients().actsForUsers()) {
-            // The broker cannot tell callers apart, so the endpoints keep their default rights.
-            return table.apply(kafka, Rights.ALL);
-        }
         callers = new CallerEndpoints(system, kafka, table);
         return callers.all();
     }

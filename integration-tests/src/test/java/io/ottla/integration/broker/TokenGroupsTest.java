@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.ottla.integration.SmallClusters;
+import io.ottla.integration.rest.AuditLines;
 import io.ottla.testkit.OttlaCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -80,7 +82,7 @@ class TokenGroupsTest {
         await(201, 1, ADMIN, v3 + "/topics", "{'topic_name':'pay','partitions_count':1}");
         addAcl("DENY", "Group:temps", "TOPIC");
         addAcl("ALLOW", "User:sso:dave", "TOPIC");
-        addAcl("ALLOW", "Group:ops", "GROUP");
+        addAcl("ALLOW", "Group:ops", "GROUP", "*");
         addAcl("ALLOW", "Group:ops", "TOPIC");
         for (int node = 1; node <= 2; node++) {
             await(200, node, bearer("carol", List.of("ops")), "/console/api/topics/pay/records", "");
@@ -167,7 +169,141 @@ class TokenGroupsTest {
         soon().untilAsserted(() -> assertThat(
                         send(2, carol, member + "/a/records?timeout_ms=500", "").body())
                 .contains("\"offset\""));
-        await(404, 2, bearer("carol", List.of("ops", "temps")), member + "/a/records?timeout_ms=0", "");
+        await(404, 2, bearer("dave", List.of("ops")), member + "/a/records?timeout_ms=0", "");
+    }
+
+    @Test
+    void aTokenWithHundredsOfGroupsLogsInAndKeepsItsDenials() throws Exception {
+        List<String> groups = new ArrayList<>(IntStream.range(0, 400)
+                .mapToObj(team -> "CN=Team " + team + ",OU=Security Groups,OU=Europe,DC=corp,DC=example,DC=com")
+                .toList());
+        groups.add("ops");
+        String member = v3 + "/consumer-groups/many/members";
+        await(201, 1, bearer("carol", groups), member, "{'member_name':'a','topics':['pay']}");
+        await(200, 2, bearer("carol", groups), member + "/a/records?timeout_ms=0", "");
+        try (Admin allowed = admin(token("carol", Map.of("groups", groups)))) {
+            assertThat(allowed.describeTopics(List.of("pay")).allTopicNames().get())
+                    .hasSize(1);
+        }
+
+        groups.add("temps");
+
+        assertThat(send(2, bearer("carol", groups), "/console/api/topics/pay/records", "")
+                        .statusCode())
+                .isIn(403, 404);
+        try (Admin denied = admin(token("carol", Map.of("groups", groups)))) {
+            assertDenied(denied);
+        }
+    }
+
+    @Test
+    void aMemberBelongsToItsUserAndHasTheRightsOfTheCurrentGroups() throws Exception {
+        String before = bearer("carol", List.of("ops"));
+        String after = bearer("carol", List.of("ops", "choir"));
+        String members = v3 + "/consumer-groups/renewed/members";
+        String read = members + "/a/records?timeout_ms=500";
+        produce();
+        await(201, 1, before, members, "{'member_name':'a','topics':['pay'],'auto_offset_reset':'earliest'}");
+        soon().until(() -> send(1, before, read, "").body().contains("\"offset\""));
+
+        // A member that had started again could not commit what it gave out.
+        assertThat(send(2, after, members + "/a/offsets", "{}").statusCode()).isEqualTo(204);
+        assertThat(send(2, after, read, "").statusCode()).isEqualTo(200);
+
+        produce();
+        String denied = bearer("carol", List.of("ops", "temps"));
+        soon().until(() -> {
+            HttpResponse<String> answer = send(2, denied, read, "");
+            assertThat(answer.body()).doesNotContain("\"offset\"");
+            return answer.statusCode() == 403;
+        });
+        soon().until(() -> send(1, after, read, "").body().contains("\"offset\""));
+        assertThat(send(2, "DELETE", before, members + "/a", "").statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aMemberCommitsNoTopicThatOnlyItsFormerGroupsMayRead() throws Exception {
+        await(201, 1, ADMIN, v3 + "/topics", "{'topic_name':'wages','partitions_count':1}");
+        addAcl("ALLOW", "Group:staff", "TOPIC", "wages");
+        String members = v3 + "/consumer-groups/former/members";
+        String offsets = "{'offsets':[{'topic_name':'wages','partition_id':0,'offset':0}]}";
+        await(201, 1, bearer("carol", List.of("ops", "staff")), members, "{'member_name':'a','topics':['pay']}");
+
+        assertThat(send(1, bearer("carol", List.of("ops")), members + "/a/offsets", offsets)
+                        .statusCode())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void aReceiptBelongsToItsUserAndNeedsTheRightsOfTheCurrentGroups() throws Exception {
+        String queue = v3 + "/share-groups/jobs";
+        String lease = queue + "/topics/pay/records?timeout_ms=1000";
+        String before = bearer("carol", List.of("ops"));
+        String receipt = soon().until(
+                        () -> {
+                            produce();
+                            return new ObjectMapper()
+                                    .readTree(send(1, before, lease, "").body())
+                                    .at("/data/0/receipt")
+                                    .asText();
+                        },
+                        text -> !text.isEmpty());
+        String accept = queue + "/receipts/" + receipt + "/accept";
+
+        assertThat(send(2, bearer("dave", List.of("ops")), accept, "{}").statusCode())
+                .isEqualTo(400);
+        assertThat(send(2, bearer("carol", List.of("ops", "temps")), accept, "{}")
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(send(2, bearer("carol", List.of("ops", "choir")), accept, "{}")
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void changesAreLoggedOnceWithTheirUserAndWithoutSecrets() throws Exception {
+        String acl = "TOPIC:LITERAL:logged with permission=ALLOW, operation=ALL, principal=User:sso:erin, host=*";
+        try (AuditLines log = new AuditLines();
+                Admin erin = admin(token("erin", Map.of("groups", List.of("ops"))))) {
+            addAcl("ALLOW", "User:sso:erin", "TOPIC", "logged");
+            await(
+                    201,
+                    1,
+                    bearer("erin", List.of("ops")),
+                    v3 + "/topics",
+                    "{'topic_name':'logged','replication_factor':1,'partitions_count':1}");
+            assertThat(send(1, "DELETE", bearer("carol", List.of("ops")), v3 + "/topics/logged", "")
+                            .statusCode())
+                    .isIn(403, 404);
+            await(200, 1, ADMIN, "/console/api/users", "{'name':'logged','password':'hush-hush'}");
+            send(
+                    1,
+                    "DELETE",
+                    ADMIN,
+                    v3
+                            + "/acls?resource_type=TOPIC&resource_name=logged&pattern_type=LITERAL&operation=ANY&permission=ANY",
+                    "");
+            DelegationToken token =
+                    erin.createDelegationToken().delegationToken().get();
+            erin.expireDelegationToken(token.hmac()).expiryTimestamp().get();
+
+            assertThat(log.about("logged"))
+                    .containsExactly(
+                            "User:admin CreateAcl " + acl,
+                            "User:sso:erin CreateTopic logged with partitions=1, replicas=1",
+                            "User:admin ChangeUser logged with SCRAM-SHA-256=(hidden)",
+                            "User:admin ChangeUser logged with SCRAM-SHA-512=(hidden)",
+                            "User:admin DeleteAcl " + acl);
+            assertThat(log.about(token.tokenInfo().tokenId()))
+                    .satisfiesExactly(
+                            line -> assertThat(line).startsWith("User:sso:erin CreateToken "),
+                            line -> assertThat(line).startsWith("User:sso:erin DeleteToken "));
+        }
+    }
+
+    private static void produce() {
+        soon().until(() ->
+                send(1, ADMIN, v3 + "/topics/pay/records", RECORD).body().contains("\"offset\""));
     }
 
     private static void assertDenied(Admin admin) {
@@ -178,12 +314,16 @@ class TokenGroupsTest {
     }
 
     private static void addAcl(String permission, String principal, String type) {
+        addAcl(permission, principal, type, "pay");
+    }
+
+    private static void addAcl(String permission, String principal, String type, String name) {
         await(
                 201,
                 1,
                 ADMIN,
                 v3 + "/acls",
-                "{'resource_type':'" + type + "','resource_name':'pay','pattern_type':'LITERAL','principal':'"
+                "{'resource_type':'" + type + "','resource_name':'" + name + "','pattern_type':'LITERAL','principal':'"
                         + principal + "','host':'*','operation':'ALL','permission':'" + permission + "'}");
     }
 
@@ -228,11 +368,16 @@ class TokenGroupsTest {
     }
 
     private static HttpResponse<String> send(int node, String login, String path, String body) throws Exception {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(cluster.httpUrl(node) + path)).header("Authorization", login);
+        return send(node, body.isEmpty() ? "GET" : "POST", login, path, body);
+    }
+
+    private static HttpResponse<String> send(int node, String method, String login, String path, String body)
+            throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(cluster.httpUrl(node) + path))
+                .header("Authorization", login)
+                .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
         if (!body.isEmpty()) {
-            request.header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+            request.header("Content-Type", "application/json");
         }
         return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }

@@ -3,6 +3,7 @@ package io.ottla.integration.rest;
 import static io.ottla.integration.rest.RestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.testkit.OttlaCluster;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -142,6 +144,136 @@ class GuardedHttpTest {
                             .get())
                     .hasCauseInstanceOf(InvalidRequestException.class);
         }
+    }
+
+    /** The Kafka port is open, so the node's clients are anonymous there. */
+    @Test
+    void changesOverHttpAreLoggedOnceWithTheirUser() throws Exception {
+        String topic = cluster + "/topics/trail";
+        try (AuditLines log = new AuditLines()) {
+            change(201, "POST", cluster + "/topics", "{'topic_name':'trail','validate_only':true}");
+            change(
+                    201,
+                    "POST",
+                    cluster + "/topics",
+                    "{'topic_name':'trail','partitions_count':1,'replication_factor':2}");
+            change(400, "POST", cluster + "/topics", "{'topic_name':'trail'}");
+            await().until(() -> call(1, "GET", topic + "/configs", "", ALICE).statusCode() == 200);
+            change(204, "PUT", topic + "/configs/retention.ms", "{'value':'5000'}");
+            change(
+                    200,
+                    "POST",
+                    "/console/api/quotas",
+                    "{'entity':{'user':'trail'},'quota':'producer_byte_rate','value':'1000'}");
+            change(204, "DELETE", topic, "");
+            produce("trail-of-records", "a");
+
+            assertThat(log.about("trail"))
+                    .satisfiesExactly(
+                            line -> assertThat(line)
+                                    .isEqualTo("User:alice CreateTopic trail with partitions=1, replicas=2"),
+                            line -> assertThat(line)
+                                    .isEqualTo("User:alice ChangeTopicSettings trail with retention.ms=5000"),
+                            line -> assertThat(line)
+                                    .isEqualTo(
+                                            "User:alice ChangeQuota user with user=trail, producer_byte_rate=1000.0"),
+                            line -> assertThat(line).startsWith("User:alice DeleteTopic trail with id="),
+                            line -> assertThat(line).startsWith("User:ci CreateTopic trail-of-records"));
+        }
+    }
+
+    @Test
+    void changesOfSchemasAreLoggedWithTheirUser() throws Exception {
+        try (AuditLines log = new AuditLines()) {
+            for (int twice = 0; twice < 2; twice++) {
+                change(200, "POST", "/subjects/logged/versions", "{'schema':'\\'int\\''}");
+            }
+            change(409, "POST", "/subjects/logged/versions", "{'schema':'\\'string\\''}");
+            change(
+                    200,
+                    "PUT",
+                    "/config/logged",
+                    "{'compatibility':'NONE','defaultMetadata':{'properties':{'key':'hush'}}}");
+            change(200, "PUT", "/mode/logged", "{'mode':'READONLY'}");
+            change(200, "DELETE", "/mode/logged", "");
+            change(200, "DELETE", "/subjects/logged", "");
+
+            assertThat(log.about("logged"))
+                    .startsWith(
+                            "User:alice RegisterSchema logged with version=1, id=1",
+                            "User:alice SetSchemaConfig logged with compatibilityLevel=NONE, defaultMetadata=(hidden)",
+                            "User:alice SetSchemaMode logged with mode=READONLY",
+                            "User:alice DeleteSchemaMode logged")
+                    .containsOnlyOnce("User:alice DeleteSubject logged");
+        }
+    }
+
+    @Test
+    void changesOfConnectAreLoggedWithTheirUser() throws Exception {
+        try (AuditLines log = new AuditLines()) {
+            change(404, "DELETE", "/connectors/noted", "");
+            change(200, "PUT", "/admin/loggers/noted", "{'level':'WARN'}");
+
+            assertThat(log.about("noted")).containsExactly("User:alice ChangeConnectLogLevel noted with level=WARN");
+        }
+    }
+
+    @Test
+    void changesOfLinksAreLoggedWithoutTheirSecrets() throws Exception {
+        ConfigResource link = new ConfigResource(ConfigResource.Type.TOPIC, "/links/audited");
+        List<AlterConfigOp> creation = Stream.of(
+                        "action=create",
+                        "bootstrap.servers=" + nodes.bootstrapServers(),
+                        "source.cluster.id=other",
+                        "ssl.key.password=hush")
+                .map(entry -> entry.split("=", 2))
+                .map(entry -> new AlterConfigOp(new ConfigEntry(entry[0], entry[1]), AlterConfigOp.OpType.SET))
+                .toList();
+        try (AuditLines log = new AuditLines();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", nodes.bootstrapServers()))) {
+            admin.incrementalAlterConfigs(Map.of(link, creation)).all().get();
+            await().until(() ->
+                    call(1, "DELETE", cluster + "/links/audited", "", ALICE).statusCode() < 300);
+
+            assertThat(log.about("audited"))
+                    .containsExactly(
+                            "User:ANONYMOUS ChangeLink audited with action=create, bootstrap.servers="
+                                    + nodes.bootstrapServers() + ", source.cluster.id=other, ssl.key.password=(hidden)",
+                            "User:alice ChangeLink audited with action=delete, force=false");
+        }
+    }
+
+    /** A new route that changes something must end at the Kafka port, at the registry's log or in a line of its own. */
+    @Test
+    void eachRouteThatMayChangeSomethingHasItsPlaceInTheAuditLog() throws Exception {
+        String v3 = "/v3/clusters/\\{cluster_id}";
+        String byTheBroker = v3
+                + "/(topics(/\\{\\w+})?|acls(:batch)?|(topics/\\{\\w+}/|brokers/\\{\\w+}/|broker-|groups/\\{\\w+}/)configs.*|links.*)"
+                + "|/console/api/(users.*|acls|quotas|settings|balance/.*|moves.*|topics/\\{topic}/deletion)";
+        String byTheirParts =
+                "(/contexts/\\{context})?(/(subjects|config|mode)(/.*)?)?|/connector(s|-standby).*|/admin/loggers/.*"
+                        + "|/tier/(restores|take-overs|repairs|flushes)";
+        String recordsAndGroups = v3 + "/(topics/\\{\\w+}/records.*|(consumer|share)-groups/.*)|/(topics|consumers)/.*"
+                + "|/console/api/(group.*|topics/\\{topic}/(records|send-back)|transactions/abort)";
+        String changingNoneOfThese =
+                "(/contexts/\\{context})?/compatibility/.*|/connector-plugins/.*|/tier/checks|/checks.*"
+                        + "|/streams/.*|/console/(api/elections|sign-in|sign-out)";
+
+        List<String> changing = body(call(1, "GET", "/openapi.json", "", ALICE)).path("paths").properties().stream()
+                .filter(path -> Stream.of("post", "put", "patch", "delete").anyMatch(path.getValue()::has))
+                .map(Map.Entry::getKey)
+                .toList();
+
+        assertThat(changing)
+                .isNotEmpty()
+                .filteredOn(path -> Stream.of(byTheBroker, byTheirParts, recordsAndGroups, changingNoneOfThese)
+                        .noneMatch(path::matches))
+                .isEmpty();
+    }
+
+    private static void change(int status, String method, String path, String body) throws Exception {
+        HttpResponse<String> answer = call(1, method, path, json(body), ALICE);
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
     }
 
     private static void produce(String topic, String value) throws Exception {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -33,6 +34,11 @@ public final class ClusterClients implements AutoCloseable {
     private final AtomicBoolean closed;
     private final Optional<Function<String, Map<String, String>>> logins;
 
+    /** For a principal, the end of a client id by which the brokers know that a client works for it. */
+    private final Optional<UnaryOperator<String>> vouchers;
+
+    private final Optional<String> worksFor;
+
     /**
      * Clients of one cluster.
      *
@@ -47,6 +53,8 @@ public final class ClusterClients implements AutoCloseable {
     public ClusterClients(
             String bootstrapServers, Map<String, ?> security, Optional<Function<String, Map<String, String>>> logins) {
         this.logins = logins;
+        vouchers = Optional.empty();
+        worksFor = Optional.empty();
         open = new ConcurrentHashMap<>();
         closed = new AtomicBoolean();
         connection = new HashMap<>(security);
@@ -55,10 +63,36 @@ public final class ClusterClients implements AutoCloseable {
 
     private ClusterClients(ClusterClients part, Map<String, String> login) {
         logins = Optional.empty();
+        vouchers = Optional.empty();
+        worksFor = Optional.empty();
         open = part.open;
         closed = part.closed;
         connection = new HashMap<>(part.connection);
         connection.putAll(login);
+    }
+
+    private ClusterClients(ClusterClients part, Optional<UnaryOperator<String>> vouchers, Optional<String> worksFor) {
+        this.vouchers = vouchers;
+        this.worksFor = worksFor;
+        logins = part.logins;
+        open = part.open;
+        closed = part.closed;
+        connection = part.connection;
+    }
+
+    /** The same clients, whose brokers believe these ends of client ids; see {@link #workingFor}. */
+    public ClusterClients vouchingBy(UnaryOperator<String> voucherOf) {
+        return new ClusterClients(this, Optional.of(voucherOf), Optional.empty());
+    }
+
+    /** Whether {@link #workingFor} has an effect. It has none towards another cluster. */
+    public boolean vouches() {
+        return vouchers.isPresent();
+    }
+
+    /** A view with the same rights, whose admin clients have their changes logged as those of this principal. */
+    public ClusterClients workingFor(String principal) {
+        return new ClusterClients(this, vouchers, Optional.of(principal));
     }
 
     /** Whether {@link #as} changes the principal. It does not on an open node, or towards another cluster. */
@@ -68,11 +102,11 @@ public final class ClusterClients implements AutoCloseable {
 
     /**
      * Creates clients with the rights of a principal such as {@code User:alice}. Close those clients, not the returned
-     * view: that would close all clients of the part.
+     * view: that would close all clients of the part. Without logins, they only {@linkplain #workingFor work for} it.
      */
     public ClusterClients as(String principal) {
         return logins.map(login -> new ClusterClients(this, login.apply(principal)))
-                .orElse(this);
+                .orElseGet(() -> workingFor(principal));
     }
 
     /** Clients that connect without TLS and without credentials. */
@@ -83,8 +117,9 @@ public final class ClusterClients implements AutoCloseable {
     /** An admin client whose calls fail after the timeout. */
     public Admin admin(String clientId, Duration timeout) {
         int millis = (int) timeout.toMillis();
+        String voucher = vouchers.flatMap(worksFor::map).orElse("");
         Admin admin = Admin.create(
-                config(clientId, Map.of("default.api.timeout.ms", millis, "request.timeout.ms", millis / 2)));
+                config(clientId + voucher, Map.of("default.api.timeout.ms", millis, "request.timeout.ms", millis / 2)));
         return tracked(Admin.class, admin, () -> admin.close(CLOSE_TIMEOUT));
     }
 

@@ -36,7 +36,7 @@ public final class ApiHandlers {
     /** These handlers, those of SASL, and one for {@code ApiVersions} that lists them all. */
     public static ApiHandlers advertised(Broker broker, List<ApiHandler<?, ?>> handlers) {
         List<ApiHandler<?, ?>> all = new ArrayList<>();
-        handlers.forEach(handler -> all.add(WrongCoordinator.watch(broker, handler)));
+        handlers.forEach(handler -> all.add(WrongCoordinator.watch(broker, Audited.watch(broker, handler))));
         all.addAll(SaslRefusal.handlers());
         all.add(ApiVersionsHandler.create(
                 broker, all.stream().map(ApiHandler::versions).toList()));

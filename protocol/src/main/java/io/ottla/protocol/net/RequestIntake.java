@@ -64,7 +64,7 @@ final class RequestIntake {
         short version = call.header().requestApiVersion();
         Exchange exchange = open(call, version, frame, call.wantsResponse());
         RequestContext context =
-                new RequestContext(version, call.header().clientId(), connection.caller(), connection, frame);
+                RequestContext.arriving(version, call.header().clientId(), connection.caller(), connection, frame);
         if (!RequestDispatcher.dispatch(call, context, exchange, frame)) {
             metrics.of(call.api()).failed();
             connection.closeAfterReplies();

@@ -50,7 +50,7 @@ class CompatibilityTableTest {
                 .isEqualTo(table);
     }
 
-    private static ApiHandlers served() {
+    static ApiHandlers served() {
         Broker broker = TestBroker.start().broker();
         List<ApiHandler<?, ?>> all = new ArrayList<>();
         all.addAll(DataHandlers.create(broker));

@@ -58,7 +58,7 @@ final class Answers {
     <T> CompletionStage<HttpResponse> write(
             Call call, Function<RegistryImage, Decision<T>> command, Function<T, JsonNode> shown) {
         requireAcceptable(call);
-        return inTurn(call, () -> registry.write(call.rights().principal(), command))
+        return inTurn(call, () -> registry.write(Caller.principal(call.caller()), command))
                 .thenApply(answer -> json(call, shown.apply(answer)));
     }
 

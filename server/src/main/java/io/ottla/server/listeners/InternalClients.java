@@ -4,7 +4,9 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.keys.Identity;
+import io.ottla.limits.AuditLog;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.outbound.connection.ClusterEngines;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.outbound.connection.IncarnationKey;
@@ -84,6 +86,22 @@ public final class InternalClients {
             throw StartFailure.failed(
                     "the controller runs a release without security: upgrade all nodes, then secure them");
         }
+    }
+
+    /** The end of the id of a client that works for this user. It is empty for an anonymous one. */
+    public String voucher(KafkaPrincipal user) {
+        if (user.equals(KafkaPrincipal.ANONYMOUS)) {
+            return "";
+        }
+        // A client id has at most 32 KiB, and the audit log shows no more than this.
+        String name = user.getName().substring(0, Math.min(user.getName().length(), AuditLog.MAX_NAME_CHARS));
+        return Tickets.vouch(
+                        broker.metadata().image(),
+                        broker.nodeId(),
+                        key,
+                        new KafkaPrincipal(user.getPrincipalType(), name))
+                .map(RequestContext.VOUCHER_MARK::concat)
+                .orElse("");
     }
 
     /** The security settings of a client that acts as this node. */

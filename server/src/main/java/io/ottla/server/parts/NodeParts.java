@@ -101,12 +101,16 @@ public final class NodeParts {
     /** Starts a part whose clients reach the node's cluster as the node, unless the settings name another cluster. */
     public Part.Running start(Part part, InternalClients internal, AdvertisedAddresses advertised) {
         AbstractConfig given = PartSettings.CLIENTS.read(settings.given());
-        ClusterClients clients = internal.needsTickets() && given.getString("bootstrap.servers") == null
+        boolean ownCluster = given.getString("bootstrap.servers") == null;
+        ClusterClients plain = internal.needsTickets() && ownCluster
                 ? new ClusterClients(
                         internal.bootstrap().toString(),
                         internal.asNode(),
                         Optional.of(caller -> login(internal, Identity.parse(caller))))
                 : ClientSettings.clients(given, internal.bootstrap().toString());
+        ClusterClients clients = ownCluster
+                ? plain.vouchingBy(caller -> internal.voucher(HttpUsers.principal(Identity.parse(caller))))
+                : plain;
         resources.add(clients);
         clientsByPart.put(part.name(), clients);
         Part.Running running = part.start(new Context(part.name(), clients, advertised));

@@ -10,6 +10,7 @@ import io.ottla.actors.controller.state.ClusterLevel;
 import io.ottla.actors.controller.state.ElectionDecisions;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.limits.AuditLog;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -48,6 +49,23 @@ public final class ControllerClient {
                 RequestBatches.ofNewTopics(topics),
                 (batch, replyTo) -> new Controller.CreateTopics(batch, validateOnly, replyTo),
                 timeout);
+    }
+
+    /** Creates topics that no request has named as new ones, and writes them to the audit log under who caused them. */
+    public CompletionStage<Controller.TopicsChanged> createAutomatically(
+            AuditLog.Author cause, List<Controller.NewTopic> topics, Duration timeout) {
+        return createTopics(topics, false, timeout).whenComplete((changed, failure) -> {
+            if (failure != null) {
+                topics.forEach(topic -> AuditLog.mayHaveMade(cause, automatic(topic.name())));
+            } else {
+                changed.results()
+                        .forEach(result -> AuditLog.answered(cause, result.error(), () -> automatic(result.key())));
+            }
+        });
+    }
+
+    private static AuditLog.Change automatic(String topic) {
+        return new AuditLog.Change("CreateTopic", topic).with("automatic", true);
     }
 
     /** Deletes topics. */

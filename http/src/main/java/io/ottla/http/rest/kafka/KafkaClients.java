@@ -3,6 +3,7 @@ package io.ottla.http.rest.kafka;
 import akka.actor.typed.ActorSystem;
 import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -25,7 +26,8 @@ public final class KafkaClients implements AutoCloseable {
     private final RestSettings settings;
     private final Executor executor;
     private final ClientPair own;
-    private final Supplier<ClientPair> acting;
+    private final Supplier<ClientPair> administering;
+    private final Supplier<ClientPair> producing;
     private final ClusterReach reach;
 
     /** The proxy's own clients. */
@@ -34,17 +36,28 @@ public final class KafkaClients implements AutoCloseable {
         this.settings = settings;
         this.executor = system.executionContext();
         this.own = pair;
-        this.acting = () -> pair;
+        this.administering = () -> pair;
+        this.producing = administering;
         this.reach = new ClusterReach(pair::admin);
     }
 
     /** A view that looks up its clients for each use, so that a pool may close idle ones. */
     public KafkaClients(KafkaClients proxy, Supplier<ClientPair> acting) {
+        this(proxy, acting, acting);
+    }
+
+    private KafkaClients(KafkaClients proxy, Supplier<ClientPair> administering, Supplier<ClientPair> producing) {
         this.settings = proxy.settings;
         this.executor = proxy.executor;
         this.own = proxy.own;
-        this.acting = acting;
+        this.administering = administering;
+        this.producing = producing;
         this.reach = proxy.reach;
+    }
+
+    /** A view with the proxy's producer, and with a caller's admin client whenever there is one. */
+    public KafkaClients administeredBy(Supplier<Optional<ClientPair>> caller) {
+        return new KafkaClients(this, () -> caller.get().orElse(own), () -> own);
     }
 
     /** The proxy's own clients, for broker settings that it needs whatever the caller's rights. */
@@ -78,12 +91,12 @@ public final class KafkaClients implements AutoCloseable {
 
     /** The client for administration. */
     public Admin admin() {
-        return acting.get().admin();
+        return administering.get().admin();
     }
 
     /** The producer; it waits for all in-sync replicas. */
     public Producer<byte[], byte[]> producer() {
-        return acting.get().producer();
+        return producing.get().producer();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.ottla.registry.state.SchemaMemory;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
 import io.ottla.schemas.LruCache;
+import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import java.util.List;
@@ -121,7 +122,8 @@ final class SchemaChoice {
                     AclOperation.WRITE, SubjectRights.resource(registry.seen().aliased(subject)));
         }
         return there.orElseGet(() -> RegistryFormats.await(registry.write(
-                rights.principal(), image -> registration.register(image, Registration.Request.of(subject, content)))));
+                Caller.principal(rights.principal()),
+                image -> registration.register(image, Registration.Request.of(subject, content)))));
     }
 
     private SubjectName subjectByName(RegistryImage image, Field field, SchemaContent content) {

@@ -68,7 +68,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         } else if (create) {
             LaterReply.send(
                     ApiKeys.FIND_COORDINATOR,
-                    creation.create(List.of(sought.orElseThrow().topic)),
+                    creation.create(context, List.of(sought.orElseThrow().topic)),
                     errors -> response(context, keys, sought),
                     error -> response(context, keys, sought),
                     reply);

@@ -50,7 +50,7 @@ final class CreateDelegationTokenHandler
 
     private CompletionStage<CreateDelegationTokenResponseData> create(
             RequestContext context, CreateDelegationTokenRequestData request, KafkaPrincipal owner) {
-        DelegationTokens tokens = new DelegationTokens(broker, access(broker, context));
+        DelegationTokens tokens = new DelegationTokens(broker, access(broker, context), context);
         List<String> renewers = request.renewers().stream()
                 .map(renewer -> renewer.principalType() + ":" + renewer.principalName())
                 .toList();

@@ -7,7 +7,10 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.Token;
+import io.ottla.limits.AuditLog;
+import io.ottla.limits.AuditLog.Change;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.RequestContext;
 import java.security.MessageDigest;
 import java.util.Comparator;
 import java.util.List;
@@ -33,11 +36,12 @@ final class DelegationTokens {
 
     private final Broker broker;
     private final Access access;
+    private final RequestContext context;
     private final String principal;
     private final String secretKey;
 
     /** Throws unless tokens are enabled and the caller has authenticated by other means than a token. */
-    DelegationTokens(Broker broker, Access access) {
+    DelegationTokens(Broker broker, Access access, RequestContext context) {
         Caller caller = access.caller();
         if (caller.principal().tokenAuthenticated()
                 || caller.protocol() == SecurityProtocol.PLAINTEXT
@@ -46,6 +50,7 @@ final class DelegationTokens {
         }
         this.broker = broker;
         this.access = access;
+        this.context = context;
         this.principal = caller.principal().toString();
         this.secretKey = broker.settings()
                 .get()
@@ -71,7 +76,9 @@ final class DelegationTokens {
         long maxMs = after(nowMs, limited(lifetimeMs, "delegation.token.max.lifetime.ms"), Long.MAX_VALUE);
         long expiryMs = after(nowMs, renewalMs(NO_TIME), maxMs);
         Token token = new Token(Uuid.randomUuid().toString(), owner, principal, renewers, nowMs, expiryMs, maxMs);
-        return SecurityRequests.commit(broker, new SecurityEvent.TokenChanged(token.id(), Optional.of(token)))
+        return commit(
+                        new SecurityEvent.TokenChanged(token.id(), Optional.of(token)),
+                        change("CreateToken", token).with("renewers", renewers).with("expiry.ms", expiryMs))
                 .thenApply(done -> token);
     }
 
@@ -86,14 +93,18 @@ final class DelegationTokens {
             Token token = changeable(security, hmac, periodMs < 0);
             long nowMs = broker.clock().millis();
             if (periodMs < 0) {
-                return SecurityRequests.commit(broker, new SecurityEvent.TokenChanged(token.id(), Optional.empty()))
+                return commit(
+                                new SecurityEvent.TokenChanged(token.id(), Optional.empty()),
+                                change("DeleteToken", token))
                         .thenApply(done -> nowMs);
             }
             if (token.expiredAt(nowMs)) {
                 throw Errors.DELEGATION_TOKEN_EXPIRED.exception();
             }
             long expiryMs = after(nowMs, periodMs, token.maxMs());
-            return SecurityRequests.commit(broker, new SecurityEvent.TokenRenewed(token.id(), expiryMs))
+            return commit(
+                            new SecurityEvent.TokenRenewed(token.id(), expiryMs),
+                            change("ChangeToken", token).with("expiry.ms", expiryMs))
                     .thenApply(done -> expiryMs);
         });
     }
@@ -124,6 +135,19 @@ final class DelegationTokens {
             throw Errors.DELEGATION_TOKEN_OWNER_MISMATCH.exception();
         }
         return token;
+    }
+
+    private static Change change(String action, Token token) {
+        return new Change(action, token.id()).with("owner", token.owner());
+    }
+
+    /** A request names its token only by the HMAC, which is a secret. So the audit log is written here. */
+    private CompletionStage<Void> commit(SecurityEvent event, Change change) {
+        return SecurityRequests.commit(broker, event)
+                .whenComplete((done, failure) -> AuditLog.answered(
+                        context.author(broker),
+                        failure == null ? Errors.NONE : Errors.forException(failure),
+                        () -> change));
     }
 
     private boolean isAdministrator() {

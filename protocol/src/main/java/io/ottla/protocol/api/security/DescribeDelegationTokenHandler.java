@@ -44,7 +44,7 @@ final class DescribeDelegationTokenHandler
 
     private DescribeDelegationTokenResponseData describe(
             RequestContext context, DescribeDelegationTokenRequestData request) {
-        DelegationTokens tokens = new DelegationTokens(broker, access(broker, context));
+        DelegationTokens tokens = new DelegationTokens(broker, access(broker, context), context);
         return new DescribeDelegationTokenResponseData()
                 .setTokens(tokens.visible()
                         .filter(token -> request.owners() == null

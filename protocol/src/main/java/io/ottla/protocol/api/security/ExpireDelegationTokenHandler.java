@@ -30,7 +30,7 @@ final class ExpireDelegationTokenHandler
             Reply<ExpireDelegationTokenResponseData> reply) {
         SecurityRequests.answer(
                 ApiKeys.EXPIRE_DELEGATION_TOKEN,
-                () -> new DelegationTokens(broker, access(broker, context))
+                () -> new DelegationTokens(broker, access(broker, context), context)
                         .expireIn(request.hmac(), request.expiryTimePeriodMs())
                         .thenApply(expiryMs -> new ExpireDelegationTokenResponseData().setExpiryTimestampMs(expiryMs)),
                 error -> new ExpireDelegationTokenResponseData()

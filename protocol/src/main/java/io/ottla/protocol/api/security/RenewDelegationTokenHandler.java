@@ -30,7 +30,7 @@ final class RenewDelegationTokenHandler
             Reply<RenewDelegationTokenResponseData> reply) {
         SecurityRequests.answer(
                 ApiKeys.RENEW_DELEGATION_TOKEN,
-                () -> new DelegationTokens(broker, access(broker, context))
+                () -> new DelegationTokens(broker, access(broker, context), context)
                         .renew(request.hmac(), request.renewPeriodMs())
                         .thenApply(expiryMs -> new RenewDelegationTokenResponseData().setExpiryTimestampMs(expiryMs)),
                 error -> new RenewDelegationTokenResponseData()

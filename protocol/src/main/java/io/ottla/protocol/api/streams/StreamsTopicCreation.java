@@ -70,7 +70,7 @@ final class StreamsTopicCreation {
             }
         }
         if (!due.isEmpty()) {
-            send(due);
+            send(context, due);
         }
         List<String> named = failures.entrySet().stream()
                 .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
@@ -78,15 +78,17 @@ final class StreamsTopicCreation {
         return named.isEmpty() ? "" : " These cannot be created: " + StreamsStatus.some(named) + ".";
     }
 
-    private void send(List<NewTopic> topics) {
-        var unused = broker.controller().createTopics(topics, false, PATIENCE).whenComplete((changed, failure) -> {
-            if (failure == null) {
-                changed.results().forEach(result -> end(result.key(), result.error(), result.message()));
-            } else {
-                Errors error = LaterReply.errorOf(ApiKeys.STREAMS_GROUP_HEARTBEAT, failure);
-                topics.forEach(topic -> end(topic.name(), error, ""));
-            }
-        });
+    private void send(RequestContext cause, List<NewTopic> topics) {
+        var unused = broker.controller()
+                .createAutomatically(cause.author(broker), topics, PATIENCE)
+                .whenComplete((changed, failure) -> {
+                    if (failure == null) {
+                        changed.results().forEach(result -> end(result.key(), result.error(), result.message()));
+                    } else {
+                        Errors error = LaterReply.errorOf(ApiKeys.STREAMS_GROUP_HEARTBEAT, failure);
+                        topics.forEach(topic -> end(topic.name(), error, ""));
+                    }
+                });
     }
 
     /** Whether an attempt is due. Adds the failure of the last one. */

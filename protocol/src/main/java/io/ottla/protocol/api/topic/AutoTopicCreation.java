@@ -8,6 +8,7 @@ import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ClusterView;
 import io.ottla.protocol.api.LaterReply;
+import io.ottla.protocol.api.RequestContext;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -88,10 +89,10 @@ public final class AutoTopicCreation {
     }
 
     /** Creates topics; completes with the errors of those that could not be. The stage does not fail. */
-    public CompletionStage<Map<String, Errors>> create(Collection<String> names) {
+    public CompletionStage<Map<String, Errors>> create(RequestContext cause, Collection<String> names) {
         List<NewTopic> topics = names.stream().map(this::newTopic).toList();
         return broker.controller()
-                .createTopics(topics, false, patience)
+                .createAutomatically(cause.author(broker), topics, patience)
                 .thenApply(AutoTopicCreation::errors)
                 .exceptionally(failure -> errors(names, LaterReply.errorOf(ApiKeys.METADATA, failure)));
     }

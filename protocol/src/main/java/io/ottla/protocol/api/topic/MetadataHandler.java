@@ -62,7 +62,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
         }
         LaterReply.send(
                 ApiKeys.METADATA,
-                autoTopics.create(missing),
+                autoTopics.create(context, missing),
                 failures -> {
                     absences.putAll(failures);
                     return answer(ClusterView.now(broker, access(broker, context)), context, request, absences);

@@ -46,7 +46,7 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequestD
         } else if (broker.groups().partitionOf(request.groupId()).isEmpty()) {
             // Some clients (KafkaJS) ask for the group's coordinator, with whom the topic comes, only after this
             // request.
-            creation.create(List.of(Topic.GROUP_METADATA_TOPIC_NAME))
+            creation.create(context, List.of(Topic.GROUP_METADATA_TOPIC_NAME))
                     .thenAccept(errors -> add(context, request, reply));
         } else {
             add(context, request, reply);

@@ -35,6 +35,7 @@ public final class Tickets {
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final String PURPOSE = "ottla-ticket.";
+    private static final String VOUCHER = "ottla-voucher.";
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
     private static final int CLAIMS = 6;
     private static final int MAX_FIELDS = CLAIMS + 4;
@@ -71,6 +72,32 @@ public final class Tickets {
             Optional<IncarnationKey> key,
             KafkaPrincipal principal,
             Optional<Set<String>> groups) {
+        return issue(PURPOSE, image, issuer, key, principal, groups);
+    }
+
+    /**
+     * A voucher: this node's word that one of its clients works for a user. It has the form of a ticket, but logs nobody in.
+     * It only names the author of changes in the audit log.
+     */
+    public static Optional<String> vouch(
+            MetadataImage image, int issuer, Optional<IncarnationKey> key, KafkaPrincipal user) {
+        return issue(VOUCHER, image, issuer, key, user, Identity.NO_GROUPS);
+    }
+
+    /** The user that a voucher names, if it is genuine. It may be any text. */
+    public static Optional<KafkaPrincipal> vouchedFor(MetadataImage image, String voucher) {
+        return verify(VOUCHER, image, voucher) instanceof Verdict.Valid valid
+                ? Optional.of(valid.principal())
+                : Optional.empty();
+    }
+
+    private static Optional<String> issue(
+            String purpose,
+            MetadataImage image,
+            int issuer,
+            Optional<IncarnationKey> key,
+            KafkaPrincipal principal,
+            Optional<Set<String>> groups) {
         BrokerImage broker = image.node(issuer).orElse(null);
         if (broker == null
                 || key.filter(own -> !own.incarnation().equals(broker.incarnation()))
@@ -91,12 +118,16 @@ public final class Tickets {
                                 + BASE64.encodeToString(
                                         Identity.groupsText(groups).getBytes(UTF_8)));
         String signed =
-                key.map(own -> claims + "." + own.prove(PURPOSE + claims)).orElse(claims);
-        return NodeSecret.of(image).map(secret -> withHmac(secret, signed));
+                key.map(own -> claims + "." + own.prove(purpose + claims)).orElse(claims);
+        return NodeSecret.of(image).map(secret -> withHmac(purpose, secret, signed));
     }
 
     /** Checks a ticket, which may be any text. */
     public static Verdict verify(MetadataImage image, String ticket) {
+        return verify(PURPOSE, image, ticket);
+    }
+
+    private static Verdict verify(String purpose, MetadataImage image, String ticket) {
         List<String> fields = List.of(ticket.split("\\.", MAX_FIELDS + 1));
         if (fields.size() <= CLAIMS || fields.size() > MAX_FIELDS) {
             return new Verdict.Invalid();
@@ -109,19 +140,20 @@ public final class Tickets {
                         ? new Verdict.TooEarly()
                         : new Verdict.Invalid();
             }
-            boolean genuine =
-                    IncarnationKey.belongsTo(incarnation) ? isSigned(incarnation, fields) : hasHmac(image, ticket);
+            boolean genuine = IncarnationKey.belongsTo(incarnation)
+                    ? isSigned(purpose, incarnation, fields)
+                    : hasHmac(purpose, image, ticket);
             return genuine ? new Verdict.Valid(principal(fields), groups(fields)) : new Verdict.Invalid();
         } catch (IllegalArgumentException malformed) {
             return new Verdict.Invalid();
         }
     }
 
-    private static boolean isSigned(UUID incarnation, List<String> fields) {
+    private static boolean isSigned(String purpose, UUID incarnation, List<String> fields) {
         int count = claimCount(fields);
         String claims = String.join(".", fields.subList(0, count));
         return fields.size() == count + 3
-                && IncarnationKey.hasSigned(incarnation, PURPOSE + claims, fields.get(count), fields.get(count + 1));
+                && IncarnationKey.hasSigned(incarnation, purpose + claims, fields.get(count), fields.get(count + 1));
     }
 
     /** One or three fields follow the claims, so the groups make the number of fields even. */
@@ -133,11 +165,11 @@ public final class Tickets {
         return claimCount(fields) > CLAIMS ? Identity.parseGroups(decode(fields.get(CLAIMS))) : Identity.NO_GROUPS;
     }
 
-    private static boolean hasHmac(MetadataImage image, String ticket) {
+    private static boolean hasHmac(String purpose, MetadataImage image, String ticket) {
         String content = ticket.substring(0, ticket.lastIndexOf('.'));
         return NodeSecret.accepted(image).stream()
-                .anyMatch(secret ->
-                        MessageDigest.isEqual(withHmac(secret, content).getBytes(UTF_8), ticket.getBytes(UTF_8)));
+                .anyMatch(secret -> MessageDigest.isEqual(
+                        withHmac(purpose, secret, content).getBytes(UTF_8), ticket.getBytes(UTF_8)));
     }
 
     private static KafkaPrincipal principal(List<String> fields) {
@@ -148,11 +180,11 @@ public final class Tickets {
         return new String(Base64.getUrlDecoder().decode(field), UTF_8);
     }
 
-    private static String withHmac(byte[] secret, String content) {
+    private static String withHmac(String purpose, byte[] secret, String content) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(secret, ALGORITHM));
-            return content + "." + BASE64.encodeToString(mac.doFinal((PURPOSE + content).getBytes(UTF_8)));
+            return content + "." + BASE64.encodeToString(mac.doFinal((purpose + content).getBytes(UTF_8)));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK has no " + ALGORITHM, e);
         }

@@ -260,7 +260,9 @@ class MetadataHandlerTest {
         AutoTopicCreation creation =
                 new AutoTopicCreation(TestBroker.withoutController().broker(), Duration.ofMillis(20));
 
-        assertThat(creation.create(List.of("fresh")).toCompletableFuture().join())
+        assertThat(creation.create(TestBroker.start().context(12), List.of("fresh"))
+                        .toCompletableFuture()
+                        .join())
                 .isEqualTo(Map.of("fresh", Errors.UNKNOWN_TOPIC_OR_PARTITION));
     }
 

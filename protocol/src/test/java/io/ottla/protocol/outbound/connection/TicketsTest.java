@@ -36,6 +36,17 @@ class TicketsTest {
     }
 
     @Test
+    void aVoucherNamesItsUserAndLogsNobodyIn() {
+        String voucher = Tickets.vouch(image, 1, Optional.of(key), ALICE).orElseThrow();
+
+        assertThat(Tickets.vouchedFor(image, voucher)).hasValue(ALICE);
+        assertThat(Tickets.verify(image, voucher)).isEqualTo(INVALID);
+        assertThat(Tickets.vouchedFor(image, ticket)).isEmpty();
+        assertThat(Tickets.vouchedFor(image, voucher.replace(".true.", ".false.")))
+                .isEmpty();
+    }
+
+    @Test
     void carriesGroupsThatCannotBeTakenOut() {
         for (Optional<Set<String>> groups :
                 List.of(Optional.of(Set.of("a.b", "c, d")), Optional.<Set<String>>empty())) {
