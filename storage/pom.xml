@@ -17,6 +17,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.ottla</groupId>
+      <artifactId>limits</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>

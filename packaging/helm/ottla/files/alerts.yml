@@ -130,7 +130,22 @@ groups:
         expr: ottla_warnings{job="ottla",kind="memory"} > 0
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: 'groups or producers nearly fill their share of the heap on {{ $labels.instance }}; ottla cluster health says whose'}
+        annotations: {summary: 'the heap of {{ $labels.instance }} is nearly short; ottla cluster health says who holds most'}
+      - alert: OttlaManyProducers
+        expr: kafka_server_replicamanager_produceridcount{job="ottla"} > 1000000
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: '{{ $labels.instance }} remembers {{ $value }} producers; look for a program that makes a new one for each record'}
+      - alert: OttlaLateTransactions
+        expr: kafka_server_replicamanager_partitionswithlatetransactionscount{job="ottla"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: 'a transaction hangs in {{ $value }} partitions of {{ $labels.instance }}; ottla transaction finds and aborts it'}
+      - alert: OttlaStableOffsetStalled
+        expr: kafka_cluster_partition_laststableoffsetlag{job="ottla"} > 0 and resets(kafka_cluster_partition_laststableoffsetlag{job="ottla"}[30m]) == 0 and delta(kafka_cluster_partition_laststableoffsetlag{job="ottla"}[30m]) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations: {summary: 'an open transaction keeps readers with read_committed behind in {{ $labels.topic }}-{{ $labels.partition }}'}
       - alert: OttlaRetentionFailing
         expr: ottla_warnings{job="ottla",kind="retention"} > 0
         for: 15m

@@ -8,7 +8,6 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.StateJobRunner;
-import io.ottla.coordinators.runtime.EntityMemory;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStateTopic;
 import io.ottla.coordinators.transaction.RemoteTransactions;
@@ -28,7 +27,6 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
         StateJobRunner jobs = new StateJobRunner(shares.states());
         Warnings.of(node.system()).add(shares);
         Warnings.of(node.system()).add(jobs);
-        Warnings.of(node.system()).add(EntityMemory.OF_NODE);
         GroupCoordinators groups = new GroupCoordinators(
                 node.system(),
                 node.nodeId(),

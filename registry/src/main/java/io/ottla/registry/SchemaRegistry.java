@@ -1,5 +1,6 @@
 package io.ottla.registry;
 
+import io.ottla.limits.HeapAccount;
 import io.ottla.registry.state.ContextSearch;
 import io.ottla.registry.state.Decision;
 import io.ottla.registry.state.Refused;
@@ -21,12 +22,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The schema registry. Threads and clients start at the first request. All instances on one cluster are equal: each
@@ -43,8 +42,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final ToLongFunction<String> generation;
     private final SchemaReader schemas = new SchemaReader();
     private @Nullable SchemaLog log;
-    private final RegistryRoom room = new RegistryRoom();
-    private final AtomicBoolean wasShort = new AtomicBoolean();
+    private final RegistryRoom room;
     private @Nullable ThreadPoolExecutor workers;
     private boolean closed;
 
@@ -78,6 +76,7 @@ public final class SchemaRegistry implements AutoCloseable {
         this.settings = settings;
         this.view = new LevelView(level2);
         this.registration = new Registration(schemas, settings.schemaLimit(), level2);
+        this.room = new RegistryRoom(HeapAccount.OF_PROCESS, this::seen);
     }
 
     /** The rules for registering, to be used in {@link #read} and {@link #write}. */
@@ -103,17 +102,6 @@ public final class SchemaRegistry implements AutoCloseable {
     /** The id of the cluster, once the registry has reached it. */
     public synchronized Optional<String> cluster() {
         return Optional.ofNullable(log).flatMap(SchemaLog::cluster);
-    }
-
-    /** Whether it has used three quarters of the heap that it may take. The log then names the largest subjects. */
-    public boolean isShortOfRoom() {
-        RegistryImage image = seen();
-        boolean isShort = room.isShort(image);
-        if (wasShort.getAndSet(isShort) != isShort && isShort) {
-            LoggerFactory.getLogger(SchemaRegistry.class)
-                    .warn("the registry is nearly full; its largest subjects are {}", RegistryRoom.largest(image));
-        }
-        return isShort;
     }
 
     /** Why it cannot serve, if the last request found that it cannot. */
@@ -225,6 +213,7 @@ public final class SchemaRegistry implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        room.close();
         if (log != null) {
             log.close();
         }

@@ -7,6 +7,7 @@ import io.ottla.actors.health.Warnings;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.coordinators.NodeCoordinators;
+import io.ottla.limits.HeapAccount;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.Trouble;
@@ -39,6 +40,7 @@ import io.ottla.server.security.LinkCertificates;
 import io.ottla.server.security.SecretSteps;
 import io.ottla.server.security.SecurityWarnings;
 import io.ottla.server.stats.BalanceMetrics;
+import io.ottla.server.stats.HeapGauges;
 import io.ottla.server.stats.LimitCounters;
 import io.ottla.server.stats.NodeFacts;
 import io.ottla.server.stats.NodeStats;
@@ -158,6 +160,7 @@ final class NodeHttp {
         parts.export(fronts.metric());
         parts.export(new BalanceMetrics(BalanceBoard.of(system)));
         parts.export(new LimitCounters(metrics, logins, fronts.memory()));
+        parts.export(new HeapGauges(HeapAccount.OF_PROCESS));
         resources.add(() -> {
             // With the actor system the fronts have ended too.
             if (!system.getWhenTerminated().toCompletableFuture().isDone()) {

@@ -3,7 +3,6 @@ package io.ottla.server;
 import akka.actor.typed.ActorSystem;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.courier.Silence;
-import io.ottla.actors.health.ProducerWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
@@ -221,7 +220,6 @@ final class NodeStartup {
                 context -> tiers.create(context, options.dataDir()),
                 Clock.systemUTC());
         resources.add(() -> stop(broker, node));
-        Warnings.of(node.system()).add(new ProducerWarnings(node.disks().producers(), Clock.systemUTC()));
         return broker;
     }
 

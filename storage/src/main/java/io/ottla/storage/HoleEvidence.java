@@ -101,7 +101,7 @@ final class HoleEvidence {
 
     /** The producer snapshot at this offset; empty if it is missing or damaged. */
     static Optional<ProducerStates> snapshot(Disk disk, Path directory, long offset) throws IOException {
-        ProducerStates state = new ProducerStates(LogDirectoryOptions.DEFAULT.maxProducersPerLog());
+        ProducerStates state = new ProducerStates(LogDirectoryOptions.DEFAULT.maxReplayedProducers());
         return state.restore(content(disk, SegmentFiles.path(directory, offset, SegmentFiles.SNAPSHOT)))
                 ? Optional.of(state)
                 : Optional.empty();

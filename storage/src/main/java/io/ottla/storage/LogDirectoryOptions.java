@@ -1,28 +1,29 @@
 package io.ottla.storage;
 
+import io.ottla.limits.HeapAccount;
+
 /**
  * Settings of a log directory.
  *
  * @param maxOpenFiles most files held open while idle
- * @param maxProducersPerLog most producers remembered for one partition; beyond it the one idle longest is forgotten
- * @param producerMemory the bound on the producers of all logs, which the directories of a node share
+ * @param maxReplayedProducers most producers that a replay of one log remembers; beyond it the one idle longest is forgotten
+ * @param heap the account for the logs' producers
  * @param keepsReserve whether appends stop before the disk is full
  */
-public record LogDirectoryOptions(
-        int maxOpenFiles, int maxProducersPerLog, ProducerMemory producerMemory, boolean keepsReserve) {
+public record LogDirectoryOptions(int maxOpenFiles, int maxReplayedProducers, HeapAccount heap, boolean keepsReserve) {
     /** 10,000 files, 100,000 producers. */
     public static final LogDirectoryOptions DEFAULT = new LogDirectoryOptions(10_000, 100_000);
 
     /** Options without a disk reserve, and without a bound on the producers of all logs together. */
-    public LogDirectoryOptions(int maxOpenFiles, int maxProducersPerLog) {
-        this(maxOpenFiles, maxProducersPerLog, new ProducerMemory(Long.MAX_VALUE), false);
+    public LogDirectoryOptions(int maxOpenFiles, int maxReplayedProducers) {
+        this(maxOpenFiles, maxReplayedProducers, new HeapAccount(Long.MAX_VALUE / 2), false);
     }
 
     /** Rejects bounds below 1. */
     public LogDirectoryOptions {
-        if (maxOpenFiles < 1 || maxProducersPerLog < 1) {
+        if (maxOpenFiles < 1 || maxReplayedProducers < 1) {
             throw new IllegalArgumentException(
-                    "bounds must be positive: " + maxOpenFiles + " files, " + maxProducersPerLog + " producers");
+                    "bounds must be positive: " + maxOpenFiles + " files, " + maxReplayedProducers + " producers");
         }
     }
 }

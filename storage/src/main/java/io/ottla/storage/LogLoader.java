@@ -330,7 +330,7 @@ final class LogLoader {
         }
         replay.deleteSnapshotsAfter(-1);
         Indexed nothing = new Indexed(
-                LeaderEpochs.EMPTY, new ProducerStates(context.options().maxProducersPerLog()));
+                LeaderEpochs.EMPTY, new ProducerStates(context.options().maxReplayedProducers()));
         return loaded(new SegmentList(List.of(create(offset))), nothing, offset, offset, offset);
     }
 

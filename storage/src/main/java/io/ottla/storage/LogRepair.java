@@ -311,7 +311,7 @@ public final class LogRepair {
     private Optional<RepairWriter.Refill> index(
             LogView view, Hole hole, long base, String suffix, int bytes, HoleCopy copy) throws IOException {
         long end = copy.nextOffset();
-        ProducerStates producers = new ProducerStates(log.context.options().maxProducersPerLog());
+        ProducerStates producers = new ProducerStates(log.context.options().maxReplayedProducers());
         if (base >= view.segment(0).baseOffset()
                 && log.replay.snapshotAt(view, base).filter(producers::restore).isEmpty()) {
             return Optional.empty();

@@ -100,7 +100,7 @@ public final class LogSalvage {
     }
 
     private void decide() throws IOException {
-        ProducerStates state = new ProducerStates(context.options().maxProducersPerLog());
+        ProducerStates state = new ProducerStates(context.options().maxReplayedProducers());
         List<Covered> covered = notes.segments().map(SegmentNotes::covered).orElse(List.of());
         for (SurveyedSegment part : parts) {
             long base = part.segment().baseOffset();

@@ -25,7 +25,7 @@ final class LogState {
     final SealedSegments sealed;
     final LogFlush flush;
     final Truncations truncations = new Truncations();
-    final ProducerMemory.Account producerMemory;
+    final ProducerMemory producerMemory;
 
     // Written by the log's single writer, and read by the thread that plans a compaction.
     volatile LogConfig config;
@@ -61,7 +61,7 @@ final class LogState {
         this.epochsUnwritten = !loaded.areEpochsStored();
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
-        this.producerMemory = context.options().producerMemory().new Account(partition);
+        this.producerMemory = new ProducerMemory(context.options().heap(), partition.topic());
         this.startOffset = loaded.startOffset();
         this.endOffset = loaded.endOffset();
         // Only committed records are compacted, and after a crash the checkpointed high watermark may be lower.
@@ -110,7 +110,7 @@ final class LogState {
         publish();
     }
 
-    /** Updates this log's share of the node's producer memory, which may evict producers. */
+    /** Charges this log's producers to the heap's account. */
     void producersChanged(long nowMs) {
         producers.setTime(nowMs);
         producerMemory.update(producers);

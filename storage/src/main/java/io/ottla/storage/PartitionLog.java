@@ -279,12 +279,17 @@ public final class PartitionLog implements AutoCloseable {
         return log.timesDiskWasFull;
     }
 
-    /** Forgets the producers that have been idle for {@code silenceMs} and have no open transaction. */
+    /** Forgets the producers that have been idle for {@code silenceMs} and have no open transaction, and more while the heap fills. */
     public void expireProducers(long nowMs, long silenceMs) {
         requireOpen();
         log.producers.expire(nowMs, silenceMs);
         log.producersChanged(nowMs);
-        log.producerMemory.forgetIdleIfCrowded(log.producers);
+        log.producerMemory.forgetIdle(log.producers);
+    }
+
+    /** The figures of the log's producers; any thread. */
+    public ProducerMemory producerMemory() {
+        return log.producerMemory;
     }
 
     /** What can be compacted now; any thread. Nothing during a segment deletion, or with a hole, which would become a gap. */

@@ -24,19 +24,11 @@ final class ProducerGate {
             if (decided.isPresent()) {
                 return decided;
             }
-            if (origin.isClient() && !log.producers.knows(batch.producerId()) && !hasRoom(log, append.nowMs())) {
-                return Optional.of(new Rejected(
-                        Rejection.TOO_MANY_PRODUCERS,
-                        "the node has no memory for another producer of " + log.partition
-                                + " until some are idle: reuse producers, or raise its heap in OTTLA_HEAP_OPTS"));
+            if (origin.isClient() && !log.producers.knows(batch.producerId()) && !log.producerMemory.admitsAnother()) {
+                return Optional.of(new Rejected(Rejection.TOO_MANY_PRODUCERS, log.producerMemory.refusal()));
             }
         }
         return chunk.marker().flatMap(marker -> decide(log.producers.check(marker, origin), log));
-    }
-
-    private static boolean hasRoom(LogState log, long nowMs) {
-        log.producers.setTime(nowMs);
-        return log.producerMemory.admitsAnother(log.producers);
     }
 
     private static Optional<AppendResult> decide(SequenceCheck check, LogState log) {

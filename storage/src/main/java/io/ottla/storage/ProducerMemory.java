@@ -1,100 +1,89 @@
 package io.ottla.storage;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
 import io.ottla.storage.producer.ProducerStates;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 
-/** Bounds the producer state of all logs of a node (safety rule X1). The last quarter is for logs with few producers. Thread-safe. */
+/** Charges one log's producers to the heap's account, under the log's topic. The log's writer uses it, and any thread reads its figures. */
 public final class ProducerMemory {
     /** By default clients stop retrying a batch within five minutes, so a producer that is idle for longer sends no duplicate. */
     public static final long IDLE_MS = 300_000;
 
-    private static final int BYTES_EACH = 350;
+    /** Under the first pressure, producers may be idle this many times as long. That is about the default expiry of a day. */
+    private static final int LONGEST_IDLE = 256;
 
-    /** In the last quarter of the bound, a log may have one producer for every this many free slots. */
-    private static final int FREE_FOR_EACH = 256;
-
-    /** A log with at most this many producers never has to evict an active one. */
+    /** A log with at most this many producers never forgets an active one. */
     private static final int FEW = 8;
 
-    private final long most;
-    private final AtomicLong held = new AtomicLong();
-    private volatile @Nullable Shortage shortage;
+    private final HeapAccount heap;
+    private final Holder holder;
+    private long bytes;
+    private boolean closed;
+    private volatile int count;
+    private volatile long oldestTransactionMs = Long.MAX_VALUE;
 
-    /** A log had no room for an active producer at this wall-clock time. */
-    public record Shortage(TopicPartition partition, int producers, long atMs) {}
-
-    /** Creates a bound of this many bytes of heap. */
-    public ProducerMemory(long bytes) {
-        this.most = bytes / BYTES_EACH;
+    ProducerMemory(HeapAccount heap, String topic) {
+        this.heap = heap;
+        this.holder = new Holder(HeapShare.PRODUCERS, topic);
     }
 
-    /** The last time that the bound rejected or evicted an active producer. */
-    public Optional<Shortage> lastShortage() {
-        return Optional.ofNullable(shortage);
+    /** How many producers the log remembers. */
+    public int count() {
+        return count;
     }
 
-    /** One log's share of the bound. Used by that log's single writer. */
-    public final class Account {
-        private final TopicPartition partition;
-        private int counted;
-        private boolean closed;
+    /** When the producer of the oldest open transaction wrote last, wall clock; {@link Long#MAX_VALUE} if none is open. */
+    public long oldestTransactionMs() {
+        return oldestTransactionMs;
+    }
 
-        /** Creates an account without producers. */
-        public Account(TopicPartition partition) {
-            this.partition = partition;
+    /** Whether a leader may accept a producer that is new to the log. */
+    boolean admitsAnother() {
+        return heap.admits(holder, ProducerStates.PRODUCER_BYTES);
+    }
+
+    String refusal() {
+        return HeapAccount.refusal(holder);
+    }
+
+    /** Forgets idle producers while the heap fills. The silence that counts shrinks with the pressure, so the longest idle go first. */
+    void forgetIdle(ProducerStates producers) {
+        double pressure = heap.pressure();
+        if (pressure > 0) {
+            producers.forgetSilent((long) (IDLE_MS * Math.pow(LONGEST_IDLE, 1 - pressure)));
+            update(producers);
         }
+    }
 
-        /** Whether a leader may accept a producer that is new to the log. Idle producers are evicted to make room. */
-        public boolean admitsAnother(ProducerStates producers) {
-            int before = producers.size();
-            forgetIdleIfCrowded(producers);
-            boolean admitted = producers.size() < before || hasRoom();
-            if (!admitted) {
-                shortage = new Shortage(partition, counted, producers.nowMs());
-            }
-            return admitted;
+    /**
+     * Recounts the producers. Leaders refuse long before the heap is overrun. If it is all the same, as after a start with a smaller heap,
+     * a log that grows forgets its oldest producers, because the node would otherwise end (safety rule X2).
+     */
+    void update(ProducerStates producers) {
+        int before = Math.max(count, FEW);
+        charge(producers.heapBytes());
+        while (producers.size() > before && !heap.canKeep(holder) && producers.forgetOldest()) {
+            charge(producers.heapBytes());
         }
-
-        /** Recounts the log's producers. A follower or a loaded log cannot reject any, so above the bound it evicts the oldest. */
-        public void update(ProducerStates producers) {
-            int before = counted;
-            count(producers.size());
-            if (counted > before) {
-                forgetIdleIfCrowded(producers);
-                while (held.get() > most && counted > Math.max(before, FEW) && producers.forgetOldest()) {
-                    count(producers.size());
-                    shortage = new Shortage(partition, counted, producers.nowMs());
-                }
-            }
+        if (count != producers.size()) {
+            count = producers.size();
         }
-
-        /** Evicts idle producers if the log has more than its share. */
-        public void forgetIdleIfCrowded(ProducerStates producers) {
-            if (!hasRoom()) {
-                producers.forgetSilent(IDLE_MS);
-            }
-            count(producers.size());
+        long oldestMs = producers.oldestTransactionMs();
+        if (oldestTransactionMs != oldestMs) {
+            oldestTransactionMs = oldestMs;
         }
+    }
 
-        /** Releases the log's share when the log is closed. */
-        public void close() {
-            count(0);
-            closed = true;
-        }
+    void close() {
+        charge(0);
+        closed = true;
+    }
 
-        private boolean hasRoom() {
-            long free = most - held.get();
-            return free > most / 4 || free > (long) counted * FREE_FOR_EACH;
-        }
-
-        private void count(int producers) {
-            if (producers != counted && !closed) {
-                held.addAndGet(producers - counted);
-                counted = producers;
-            }
+    private void charge(long now) {
+        if (now != bytes && !closed) {
+            heap.add(holder, now - bytes);
+            bytes = now;
         }
     }
 }

@@ -56,7 +56,7 @@ final class ProducerReplay {
     }
 
     private ProducerStates load(SegmentList segments, long endOffset, boolean checksActive) throws IOException {
-        ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
+        ProducerStates producers = new ProducerStates(context.options().maxReplayedProducers());
         long from = Math.max(segments.firstOffset(), restoreNewest(producers, segments.firstOffset(), endOffset));
         for (int index = segments.floorIndex(from); index < segments.size(); index++) {
             if (Math.min(endOffset, segments.nextOffset(index, endOffset)) > from
@@ -70,7 +70,7 @@ final class ProducerReplay {
 
     /** The state in the snapshot at exactly this offset, which must be above 0. Empty if that snapshot is missing or damaged. */
     Optional<ProducerStates> restore(long offset) throws IOException {
-        ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
+        ProducerStates producers = new ProducerStates(context.options().maxReplayedProducers());
         return restoreNewest(producers, offset, offset) == offset ? Optional.of(producers) : Optional.empty();
     }
 
@@ -119,7 +119,7 @@ final class ProducerReplay {
     /** The producer state at this offset. Empty if the log has changed meanwhile. Any thread. */
     Optional<ProducerStates> stateAt(LogView view, long offset, IoThrottle pace) throws IOException {
         try {
-            ProducerStates producers = new ProducerStates(context.options().maxProducersPerLog());
+            ProducerStates producers = new ProducerStates(context.options().maxReplayedProducers());
             long from = view.segment(0).baseOffset();
             for (long snapshot : snapshots()) {
                 Path file = SegmentFiles.path(directory, snapshot, SegmentFiles.SNAPSHOT);

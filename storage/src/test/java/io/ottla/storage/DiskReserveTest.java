@@ -134,6 +134,7 @@ class DiskReserveTest {
     }
 
     private LogDirectory reopen() {
-        return LogDirectory.open(disk, ROOT, new LogDirectoryOptions(100, 100, new ProducerMemory(1 << 20), true));
+        return LogDirectory.open(
+                disk, ROOT, new LogDirectoryOptions(100, 100, LogDirectoryOptions.DEFAULT.heap(), true));
     }
 }

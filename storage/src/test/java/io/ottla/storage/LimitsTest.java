@@ -155,13 +155,17 @@ class LimitsTest extends LogFixture {
     }
 
     @BothSides
-    void aLogKnowsOnlySoManyProducers(int over) {
-        LogDirectory small = LogDirectory.open(disk, Path.of("/small"), new LogDirectoryOptions(10, 10));
-        PartitionLog bounded = Fixture.open(small, LogConfig.DEFAULT);
-        IntStream.range(0, 10 + over).forEach(producer -> append(bounded, idempotent(producer, 0, 0, "v")));
+    void aReplayKnowsOnlySoManyProducers(int over) {
+        Path folder = Path.of("/small");
+        LogDirectory small = LogDirectory.open(disk, folder, new LogDirectoryOptions(10, 10));
+        PartitionLog live = Fixture.open(small, LogConfig.DEFAULT);
+        IntStream.range(0, 11 + over).forEach(producer -> append(live, idempotent(producer, 0, 0, "v")));
+        assertThat(live.producers()).hasSize(11 + over);
 
-        assertThat(bounded.producers()).hasSize(10 + Math.min(0, over));
-        assertThat(bounded.knowsProducer(0)).isEqualTo(over <= 0);
+        live.truncateTo(10 + over);
+
+        assertThat(live.producers()).hasSize(10 + Math.min(0, over));
+        assertThat(live.knowsProducer(0)).isEqualTo(over <= 0);
     }
 
     /** Beyond this many, the search for a flushed file to close gives up. */

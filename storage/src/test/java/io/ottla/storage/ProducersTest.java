@@ -261,20 +261,6 @@ class ProducersTest {
     }
 
     @Test
-    void forgetsTheProducerSilentLongestBeyondTheBound() {
-        LogDirectory directory = LogDirectory.open(new InMemoryDisk(), Fixture.ROOT, new LogDirectoryOptions(100, 3));
-        PartitionLog bounded = Fixture.open(directory, LogConfig.DEFAULT);
-        append(bounded, transactional(1, 0, 0, "t"));
-        for (int producer = 2; producer < 7; producer++) {
-            append(bounded, idempotent(producer, 0, 0, "v"));
-        }
-
-        assertThat(bounded.producers())
-                .extracting(ProducerStateSummary::producerId)
-                .containsExactlyInAnyOrder(1L, 5L, 6L);
-    }
-
-    @Test
     void knowsProducersAndTransactionsAgainAfterACleanRestartAndAfterACrash() {
         for (boolean clean : List.of(true, false)) {
             InMemoryDisk disk = new InMemoryDisk();

@@ -103,7 +103,7 @@ class WriteAheadFaultsTest {
     @Test
     void doesNotGrowIntoTheReserveOfTheDisk() throws IOException {
         disk.setCapacity(1 << 20);
-        LogDirectoryOptions reserving = new LogDirectoryOptions(100, 100, new ProducerMemory(Long.MAX_VALUE), true);
+        LogDirectoryOptions reserving = new LogDirectoryOptions(100, 100, LogDirectoryOptions.DEFAULT.heap(), true);
         DurableLogs durable =
                 new DurableLogs(LogDirectory.open(disk, ROOT, reserving), 1, DURABLE, WriteAheadLog.FILE_BYTES);
         List.of("first", "second").forEach(durable::write);
@@ -123,7 +123,7 @@ class WriteAheadFaultsTest {
     void isNotCreatedInTheReserveOfTheDisk() {
         disk.setCapacity(400_000);
         LogDirectory directory = LogDirectory.open(
-                disk, ROOT, new LogDirectoryOptions(100, 100, new ProducerMemory(Long.MAX_VALUE), true));
+                disk, ROOT, new LogDirectoryOptions(100, 100, LogDirectoryOptions.DEFAULT.heap(), true));
         directory.writeAhead().start(WriteAheadLog.FILE_BYTES, Runnable::run);
         PartitionLog log = Fixture.open(directory, DURABLE);
         for (int count = 0; count < 2; count++) {

@@ -34,7 +34,6 @@ import java.util.function.Supplier;
 
 /** The running parts of tiered storage on one node. Any thread. */
 final class TierNode implements AutoCloseable {
-    private static final int SHARE_OF_HEAP = 32;
 
     final NodeHost host;
     final Lanes lanes;
@@ -54,9 +53,8 @@ final class TierNode implements AutoCloseable {
                 opener,
                 () -> settings.get().getLong("remote.log.manager.copy.max.bytes.per.second"),
                 () -> settings.get().getLong("remote.log.manager.fetch.max.bytes.per.second"));
-        IndexCache indexes = new IndexCache(() -> Math.min(
-                settings.get().getLong("remote.log.index.file.cache.total.size.bytes"),
-                Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP));
+        IndexCache indexes =
+                new IndexCache(() -> settings.get().getLong("remote.log.index.file.cache.total.size.bytes"));
         binding = new StoreBinding(
                 gate::at,
                 gate::pause,

@@ -13,8 +13,10 @@ import io.ottla.actors.controller.BrokerLink;
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.MirrorReporter;
 import io.ottla.actors.controller.client.ControllerClient;
+import io.ottla.actors.controller.state.MetadataRoom;
 import io.ottla.actors.courier.Courier;
 import io.ottla.actors.courier.Silence;
+import io.ottla.actors.health.HeapWatch;
 import io.ottla.actors.health.PeerWarnings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumJournal;
@@ -42,6 +44,8 @@ import io.ottla.actors.remote.NodeAddress;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import io.ottla.limits.Capability;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.Tally;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -117,15 +121,16 @@ public final class BrokerNode<C extends Coordination> {
         CompletableFuture<@Nullable Void> serving = new CompletableFuture<>();
         LiveSettings settings = new LiveSettings(identity.nodeId(), started);
         membership.enter(new JournalOfNode(system.classicSystem(), identity));
+        MetadataCache metadata = new MetadataCache();
         ActorRef<Controller.Command> controller = ControllerOfNode.start(
                 system,
                 vitals,
                 identity.nodeId(),
                 settings,
                 membership,
+                watchHeap(system, identity.nodeId(), metadata),
                 new VersionRefusal(serving, system::terminate));
 
-        MetadataCache metadata = new MetadataCache();
         ClusterClock clusterClock = new ClusterClock(clock, Uptime::ms);
         ControllerContact contact = new ControllerContact(
                 identity.incarnation(),
@@ -355,5 +360,13 @@ public final class BrokerNode<C extends Coordination> {
 
     private static IllegalStateException endedFirst(String why) {
         return new IllegalStateException("the node has not closed all of its logs: " + why);
+    }
+
+    private static MetadataRoom watchHeap(ActorSystem<?> system, int nodeId, MetadataCache metadata) {
+        Tally tally = HeapAccount.OF_PROCESS.tally();
+        system.classicSystem().registerOnTermination(tally::close);
+        MetadataRoom room = new MetadataRoom(tally, nodeId);
+        HeapWatch.start(system, HeapAccount.OF_PROCESS, () -> room.count(metadata.image()));
+        return room;
     }
 }

@@ -43,6 +43,7 @@ final class ControllerOfNode {
             int nodeId,
             LiveSettings settings,
             Membership membership,
+            MetadataRoom room,
             Consumer<NewerJournalException> endNode) {
         BrokerSettings started = settings.get();
         Warnings.of(system).add(new PlacementWarnings(BalanceBoard.of(system)));
@@ -56,7 +57,7 @@ final class ControllerOfNode {
                 started);
         Behavior<Controller.Command> guardian = Behaviors.setup(context -> {
             vitals.over(VitalActor.CONTROLLER, context.getSelf());
-            return ControllerGuardian.create(host, decisions(started, membership), endNode);
+            return ControllerGuardian.create(host, decisions(started, membership, room), endNode);
         });
         // Older nodes find the controller at the path that Akka's typed singleton gives it.
         String[] names = VitalActor.CONTROLLER.path().split("/", -1);
@@ -76,7 +77,7 @@ final class ControllerOfNode {
         return proxy;
     }
 
-    private static ControllerDecisions decisions(BrokerSettings settings, Membership membership) {
+    private static ControllerDecisions decisions(BrokerSettings settings, Membership membership, MetadataRoom room) {
         ControllerDefaults defaults = new ControllerDefaults(
                 settings.getInt("num.partitions"),
                 settings.getInt("default.replication.factor"),
@@ -87,7 +88,7 @@ final class ControllerOfNode {
                         settings.getBoolean("auto.leader.rebalance.enable"),
                         TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),
                         settings.getLong(UpkeepSettings.ELECTION_WAIT)),
-                new MetadataRoom(Runtime.getRuntime().maxMemory()));
+                room);
         return new ControllerDecisions(defaults, new SecureRandom(), membership.firstNodes());
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.actors.node;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.limits.HeapAccount;
 import java.util.function.LongSupplier;
 
 /**
@@ -13,9 +14,13 @@ import java.util.function.LongSupplier;
  */
 final class MaintenanceSchedule {
     private static final String PRODUCERS_INTERVAL = "producer.id.expiration.check.interval.ms";
+    private static final String PRODUCERS_EXPIRY = "producer.id.expiration.ms";
 
     /** On a full disk, deleting records or lowering a retention must free space soon (safety rule R13). */
     private static final long RETENTION_WHILE_FULL_MS = 5_000;
+
+    /** A heap that fills, or a shorter expiry, must free the memory of idle producers soon (safety rule P2). */
+    private static final long PRODUCERS_WHILE_CROWDED_MS = 2_000;
 
     private final BrokerParts parts;
     private final LongSupplier elapsedMs;
@@ -23,6 +28,7 @@ final class MaintenanceSchedule {
     private long checkpointDueMs;
     private long followersDueMs;
     private long producersDueMs;
+    private long producerExpiryMs;
 
     /** A schedule by a clock that never goes back, in milliseconds. */
     MaintenanceSchedule(BrokerParts parts, LongSupplier elapsedMs) {
@@ -68,9 +74,13 @@ final class MaintenanceSchedule {
                 parts.disks().deleteUnclaimedSince(time - keepMs);
             }
         }
+        long silenceMs = settings.getInt(PRODUCERS_EXPIRY);
+        if (silenceMs < producerExpiryMs || HeapAccount.OF_PROCESS.pressure() > 0) {
+            producersDueMs = Math.min(producersDueMs, now + PRODUCERS_WHILE_CROWDED_MS);
+        }
+        producerExpiryMs = silenceMs;
         if (now >= producersDueMs) {
             producersDueMs = now + settings.getInt(PRODUCERS_INTERVAL);
-            long silenceMs = settings.getInt("producer.id.expiration.ms");
             replicas.all().forEach(replica -> replica.tell(new Partition.ExpireProducers(time, silenceMs)));
         }
         if (now >= followersDueMs) {

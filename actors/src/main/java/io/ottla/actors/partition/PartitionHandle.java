@@ -14,6 +14,7 @@ import io.ottla.actors.time.Uptime;
 import io.ottla.storage.LogRepair;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
+import io.ottla.storage.ProducerMemory;
 import io.ottla.storage.compaction.Cleanable;
 import io.ottla.storage.compaction.IoThrottle;
 import io.ottla.storage.config.LogConfig;
@@ -195,6 +196,11 @@ public final class PartitionHandle {
     /** The batches that the node has refused with a retriable error. */
     RefusedBatches refusedBatches() {
         return refusedBatches;
+    }
+
+    /** The figures of the log's producers, once the log is open. */
+    public Optional<ProducerMemory> producers() {
+        return Optional.ofNullable(log).map(PartitionLog::producerMemory);
     }
 
     /** Whether the replica is superseded or isolated. Requests should then fail at once instead of waiting for it. */

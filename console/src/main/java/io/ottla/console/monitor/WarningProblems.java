@@ -131,8 +131,8 @@ public final class WarningProblems {
             case "memory" ->
                 new Wording(
                         Diagnosis.WARNING,
-                        "A share of the heap is nearly full",
-                        "Stop the program that fills it, delete unused groups, or raise the heap.");
+                        "The heap is nearly short",
+                        "Stop the program that fills it, delete what is unused, or raise the heap.");
             case "tiered_storage" ->
                 new Wording(
                         Diagnosis.WARNING,

@@ -211,7 +211,6 @@ public final class ShareDelivery implements WarningSource {
 
     @Override
     public void look(long nowMs, Consumer<Finding> found) {
-        partitions.memory.warning().ifPresent(found);
         for (SharePartitionStats stats : stats()) {
             stats.stall()
                     .ifPresent(stall -> found.accept(new Finding(

@@ -1,14 +1,12 @@
 package io.ottla.coordinators.delivery;
 
-import io.ottla.actors.health.state.Finding;
-import io.ottla.actors.health.state.WarningKind;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
 import io.ottla.limits.LimitRefusals;
-import io.ottla.limits.RateLimitedLog;
-import io.ottla.limits.Shares;
-import java.util.Optional;
-import org.slf4j.LoggerFactory;
+import io.ottla.limits.Tally;
 
-/** Divides a sixteenth of the heap for share partitions and the partitions of share sessions (safety rules X1 and X3). Thread-safe. */
+/** Charges share partitions and the partitions of share sessions to the heap's account. Thread-safe. */
 final class ShareMemory {
     /** A share partition with its actor. The user whose session starts it pays for it. */
     static final int PARTITION_BYTES = 4_500;
@@ -16,37 +14,30 @@ final class ShareMemory {
     /** A partition of a session, with its part of a waiting fetch. */
     static final int ENTRY_BYTES = 400;
 
-    private static final String FULL = "they fill their sixteenth of the heap";
+    private final Tally tally = HeapAccount.OF_PROCESS.tally();
 
-    private final RateLimitedLog refusals =
-            RateLimitedLog.onceAMinute(LoggerFactory.getLogger(ShareMemory.class)::warn);
-    private final long limitBytes = Runtime.getRuntime().maxMemory() / 16;
-    private final Shares shares = new Shares(limitBytes);
-    private long usedBytes;
-
-    /** Whether the principal may take this much more. A refusal is logged and counted. */
-    synchronized boolean admits(String principal, long bytes) {
-        if (bytes == 0 || shares.hasRoom(principal, bytes)) {
-            return true;
+    /** Whether the principal may take this much more. A refusal is counted. */
+    boolean admits(String principal, long bytes) {
+        boolean admitted = tally.account().admits(holder(principal), bytes);
+        if (!admitted) {
+            LimitRefusals.SHARE_MEMORY.add();
         }
-        LimitRefusals.SHARE_MEMORY.add();
-        refusals.warn(
-                System.nanoTime(),
-                principal + " gets no further share partitions, because " + FULL
-                        + ": close unused share consumers, or raise the heap in OTTLA_HEAP_OPTS");
-        return false;
+        return admitted;
     }
 
     /** The principal holds this much more; less if it is negative. */
-    synchronized void add(String principal, long bytes) {
-        shares.add(principal, bytes);
-        usedBytes += bytes;
+    void add(String principal, long bytes) {
+        if (bytes != 0) {
+            tally.add(holder(principal), bytes);
+        }
     }
 
-    synchronized Optional<Finding> warning() {
-        return usedBytes < limitBytes
-                ? Optional.empty()
-                : Optional.of(Finding.of(
-                        WarningKind.MEMORY, "share partitions", FULL + ", so users who have many get no more", 0));
+    /** The node has stopped. */
+    void close() {
+        tally.close();
+    }
+
+    private static Holder holder(String principal) {
+        return new Holder(HeapShare.SHARE_PARTITIONS, principal.equals(SharePartitions.NODE) ? "the node" : principal);
     }
 }

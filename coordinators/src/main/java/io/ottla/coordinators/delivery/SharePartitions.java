@@ -25,6 +25,7 @@ final class SharePartitions {
 
     SharePartitions(DeliveryContext context) {
         this.context = context;
+        context.node().system().classicSystem().registerOnTermination(memory::close);
     }
 
     /** The share partition, for one more session; empty unless the replica leads and the principal has room. */

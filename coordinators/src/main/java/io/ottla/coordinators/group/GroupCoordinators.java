@@ -99,7 +99,7 @@ public final class GroupCoordinators {
 
     /** Lists the groups of all shards of this node. */
     public void list(Reply<GroupList> reply) {
-        coordinators.list(list -> reply.complete(groups(list)));
+        coordinators.list(listing -> true, list -> reply.complete(groups(list)));
     }
 
     /** The rebalances on this node by {@link GroupListing#kind}: completed ones of classic groups, and new epochs of the others. */

@@ -13,6 +13,7 @@ import io.ottla.coordinators.runtime.EntityJournal;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.limits.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,6 +66,11 @@ record GroupKind(
     @Override
     public String entities() {
         return "groups";
+    }
+
+    @Override
+    public HeapShare share() {
+        return HeapShare.GROUPS;
     }
 
     @Override

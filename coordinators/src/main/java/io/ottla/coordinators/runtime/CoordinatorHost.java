@@ -27,6 +27,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
 
     private final TimerScheduler<Command> timers;
     private final IntFunction<CoordinatorKind> kind;
+    private final ShardMemory memory;
     private final Moments moments;
     private final Function<PartitionHandle, Executor> blocking;
     private final ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards;
@@ -38,12 +39,14 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             IntFunction<CoordinatorKind> kind,
+            ShardMemory memory,
             Moments moments,
             Function<PartitionHandle, Executor> blocking,
             ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards) {
         super(context);
         this.timers = timers;
         this.kind = kind;
+        this.memory = memory;
         this.moments = moments;
         this.blocking = blocking;
         this.shards = shards;
@@ -52,11 +55,12 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
     /** A host that shows its shards, by partition, in the given map. */
     static Behavior<Command> create(
             IntFunction<CoordinatorKind> kind,
+            ShardMemory memory,
             Moments moments,
             Function<PartitionHandle, Executor> blocking,
             ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new CoordinatorHost(context, timers, kind, moments, blocking, shards)));
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new CoordinatorHost(context, timers, kind, memory, moments, blocking, shards)));
     }
 
     /** What the host can be told. */
@@ -106,6 +110,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
                 handle,
                 leaderEpoch,
                 kind.apply(leaderEpoch),
+                memory.begin(partition),
                 moments,
                 blocking.apply(handle),
                 over -> self.tell(new TermOver(handle, over)));
@@ -131,6 +136,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
 
     private void end(int partition) {
         terms.remove(partition);
+        memory.end(partition);
         ActorRef<CoordinatorShard.Command> shard = shards.remove(partition);
         if (shard != null) {
             shard.tell(CoordinatorShard.Resign.INSTANCE);
@@ -141,6 +147,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
         int partition = over.partition().id().partition();
         if (over.shard().equals(shards.get(partition))) {
             terms.remove(partition);
+            memory.end(partition);
             shards.remove(partition);
             long pauseMs = paces.computeIfAbsent(partition, unused -> new RestartPace())
                     .pauseMs(moments.now().steadyMs());

@@ -5,6 +5,7 @@ import io.ottla.coordinators.runtime.format.MalformedRecordException;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.limits.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,14 @@ import org.jspecify.annotations.Nullable;
 public interface CoordinatorKind {
     /** What its entities are called in the broker's log, in the plural. */
     String entities();
+
+    /** The share of the heap that its entities take. */
+    HeapShare share();
+
+    /** Whether a new shard looks for expired entities at once, and not only after the first interval. */
+    default boolean expiresOnLoad() {
+        return false;
+    }
 
     /** How long somebody waits for a write before being told to try again. */
     Duration writeTimeout();

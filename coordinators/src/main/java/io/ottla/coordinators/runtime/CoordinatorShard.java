@@ -8,9 +8,11 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.EntityListing;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -31,8 +33,8 @@ final class CoordinatorShard {
     /** Passes a command on to its entity. */
     record Execute(CoordinatorCommand command) implements Command {}
 
-    /** Asks which entities there are. */
-    record ListEntities(Reply<EntityList> reply) implements Command {}
+    /** Asks for the entities that match. */
+    record ListEntities(Predicate<EntityListing> matches, ListCollector reply) implements Command {}
 
     /** Tells every entity the command that is made for its id. */
     record TellAll(Function<String, CoordinatorCommand> command) implements Command {}
@@ -52,8 +54,18 @@ final class CoordinatorShard {
     /** An entity appears differently in lists from now on. */
     record Listed(EntityListing listing) implements Command {}
 
-    /** Nothing is left of an entity after that many commands. */
-    record Vacant(String id, long executed) implements Command {}
+    /** An entity waits for nothing after so many commands and records, and has this form. */
+    record Idle(String id, ActorRef<EntityActor.Command> actor, long received, IdleEntity form) implements Command {}
+
+    /** Stops the actors of the entities that are idle. */
+    enum Rest implements Command {
+        INSTANCE
+    }
+
+    /** Goes on through the idle entities. */
+    enum SweepOn implements Command {
+        INSTANCE
+    }
 
     /** The log has been read up to its end at the beginning of the term. */
     record Replayed(ReplayedState state) implements Command {}

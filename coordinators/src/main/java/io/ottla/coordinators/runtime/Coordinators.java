@@ -12,6 +12,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
+import io.ottla.coordinators.runtime.state.EntityListing;
+import io.ottla.limits.HeapAccount;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +21,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 
@@ -64,8 +67,15 @@ public final class Coordinators {
             Function<PartitionHandle, Executor> diskReads,
             ClusterClock clock) {
         ConcurrentMap<Integer, ActorRef<CoordinatorShard.Command>> shards = new ConcurrentHashMap<>();
+        ShardMemory memory = new ShardMemory(
+                HeapAccount.OF_PROCESS,
+                nodeId,
+                () -> metadata.image().topics().topic(topic),
+                partition -> Optional.ofNullable(shards.get(partition))
+                        .ifPresent(shard -> shard.tell(CoordinatorShard.Resign.INSTANCE)));
+        system.classicSystem().registerOnTermination(memory::close);
         ActorRef<CoordinatorHost.Command> host = system.systemActorOf(
-                CoordinatorHost.create(kind, new Moments(clock, System::nanoTime), diskReads, shards),
+                CoordinatorHost.create(kind, memory, new Moments(clock, System::nanoTime), diskReads, shards),
                 name,
                 Props.empty());
         return new Coordinators(nodeId, topic, metadata, shards, host);
@@ -123,11 +133,11 @@ public final class Coordinators {
         shards.values().forEach(shard -> shard.tell(new CoordinatorShard.TellAll(command)));
     }
 
-    /** Lists the entities of all shards of this node. */
-    public void list(Reply<EntityList> reply) {
+    /** Lists the entities of all shards of this node that match. */
+    public void list(Predicate<EntityListing> matches, Reply<EntityList> reply) {
         List<ActorRef<CoordinatorShard.Command>> asked = List.copyOf(shards.values());
         ListCollector collector = new ListCollector(asked.size(), reply);
-        asked.forEach(shard -> shard.tell(new CoordinatorShard.ListEntities(collector)));
+        asked.forEach(shard -> shard.tell(new CoordinatorShard.ListEntities(matches, collector)));
     }
 
     /** This node leads a partition of the topic in this epoch; its view says so already. */

@@ -12,10 +12,17 @@ import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityListing;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.coordinators.runtime.state.Turns;
+import io.ottla.limits.Charge;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.Holder;
+import io.ottla.limits.LimitRefusals;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +31,7 @@ import org.slf4j.LoggerFactory;
  * them and answers once they are committed.
  *
  * <p>It has one timer, set for the earliest deadline. Heartbeats move deadlines without touching it; it finds out when it fires.
+ * An entity that waits for nothing says so, and the shard may then stop the actor.
  */
 final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(EntityActor.class);
@@ -35,16 +43,18 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     private final Turns turns;
     private final Moments moments;
     private final EntityJournal journal;
-    private final EntityMemory.Account memory;
+    private final Charge memory;
     private EntityListing listed;
     private long tickAtMs = Long.MAX_VALUE;
-    private long executed;
+    private long received;
+    private boolean saidIdle;
 
     private EntityActor(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
             ActorRef<CoordinatorShard.Command> shard,
             Entity entity,
+            Charge memory,
             EntityJournal journal,
             Moments moments,
             Duration writeTimeout) {
@@ -56,9 +66,9 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
         this.listed = entity.listing();
         this.journal = journal;
         this.turns = new Turns(entity, new TurnsHost(), writeTimeout.toMillis());
+        this.memory = memory;
         entity.start(moments.now());
         armTimer();
-        this.memory = EntityMemory.OF_NODE.new Account(entity);
     }
 
     /**
@@ -69,12 +79,13 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     static Behavior<Command> create(
             ActorRef<CoordinatorShard.Command> shard,
             Entity entity,
+            Charge memory,
             EntityJournal journal,
             Moments moments,
             Duration writeTimeout) {
         return Behaviors.setup(context -> Behaviors.<Command>withTimers(timers -> {
             try {
-                return new EntityActor(context, timers, shard, entity, journal, moments, writeTimeout);
+                return new EntityActor(context, timers, shard, entity, memory, journal, moments, writeTimeout);
             } catch (RuntimeException failure) {
                 return FailedEntity.create(shard, entity.id(), failure);
             }
@@ -99,6 +110,11 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     /** The shard's term is over: answers everybody and stops. */
     record Resign(Errors error) implements Command {}
 
+    /** The shard has not used the last {@link CoordinatorShard.Idle}, and wants another. */
+    enum SayIdleAgain implements Command {
+        INSTANCE
+    }
+
     private enum Tick implements Command {
         INSTANCE
     }
@@ -110,6 +126,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
                 .onMessage(Committed.class, this::onCommitted)
                 .onMessage(Refused.class, this::onRefused)
                 .onMessage(Replay.class, this::onReplay)
+                .onMessage(SayIdleAgain.class, this::onSayIdleAgain)
                 .onMessage(Tick.class, this::onTick)
                 .onMessage(Resign.class, this::onResign)
                 .onSignal(PostStop.class, this::onStop)
@@ -117,19 +134,42 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     }
 
     private Behavior<Command> onExecute(Execute execute) {
-        executed++;
+        received++;
         return step(() -> {
             CoordinatorCommand command = execute.command();
             if (command instanceof UserCommand ofUser) {
-                memory.usedBy(ofUser.principal());
+                chargeTo(ofUser.principal());
                 command = ofUser.command();
             }
-            if (memory.admits(entity.growth(command))) {
+            Errors refusal = admit(entity.growth(command));
+            if (refusal == Errors.NONE) {
                 turns.execute(command, moments.now());
             } else {
-                command.refuse(Errors.POLICY_VIOLATION);
+                command.refuse(refusal);
             }
         });
+    }
+
+    /** The log does not say whose an entity is. Its first user on this node who has logged in pays for it. */
+    private void chargeTo(KafkaPrincipal principal) {
+        Holder holder = memory.holder();
+        if (holder.isPrefix() && !principal.equals(KafkaPrincipal.ANONYMOUS)) {
+            memory.moveTo(memory.account().holder(holder.share(), principal.toString(), entity.id()));
+        }
+    }
+
+    /** What exists is refused later than what is new, and with an error that clients retry (safety rule P2). */
+    private Errors admit(long moreBytes) {
+        HeapAccount heap = memory.account();
+        if (moreBytes <= 0 || heap.hasRoom(moreBytes)) {
+            return Errors.NONE;
+        }
+        boolean isNew = entity.isVacant();
+        if (isNew ? heap.admits(memory.holder(), moreBytes) : heap.admitsGrowth(memory.holder(), moreBytes)) {
+            return Errors.NONE;
+        }
+        LimitRefusals.COORDINATOR_MEMORY.add();
+        return isNew ? Errors.POLICY_VIOLATION : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
     private Behavior<Command> onCommitted(Committed committed) {
@@ -141,7 +181,13 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     }
 
     private Behavior<Command> onReplay(Replay replay) {
+        received++;
         return step(() -> turns.replay(replay.record(), moments.now()));
+    }
+
+    private Behavior<Command> onSayIdleAgain(SayIdleAgain again) {
+        saidIdle = false;
+        return step(() -> {});
     }
 
     private Behavior<Command> onTick(Tick tick) {
@@ -155,7 +201,6 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     }
 
     private Behavior<Command> onStop(PostStop stop) {
-        memory.close();
         turns.abandon(Errors.NOT_COORDINATOR);
         return this;
     }
@@ -167,8 +212,8 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
         }
 
         @Override
-        public boolean admits(List<CoordinatorRecord> records) {
-            return memory.admits(entity.growth(records));
+        public Errors admit(List<CoordinatorRecord> records) {
+            return EntityActor.this.admit(entity.growth(records));
         }
 
         @Override
@@ -207,18 +252,20 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
             } catch (RuntimeException again) {
                 LOG.error("cannot answer the requests that wait in a failed entity: id={}", entity.id(), again);
             }
-            memory.close();
             return FailedEntity.create(shard, entity.id(), failure);
         }
     }
 
     /** Tells the shard what changed and sets the timer. */
     private Behavior<Command> settle() {
-        memory.update();
+        memory.set(entity.heapBytes());
         tellChanges();
         armTimer();
-        if (entity.isVacant() && turns.isIdle()) {
-            shard.tell(new CoordinatorShard.Vacant(entity.id(), executed));
+        if (turns.isIdle() && (!saidIdle || entity.isVacant())) {
+            Optional<IdleEntity> idle = entity.isVacant() ? Optional.of(IdleEntity.NOTHING) : entity.idle();
+            saidIdle |= idle.isPresent();
+            idle.ifPresent(form -> shard.tell(
+                    new CoordinatorShard.Idle(entity.id(), getContext().getSelf(), received, form)));
         }
         return this;
     }

@@ -98,7 +98,7 @@ final class LoadingShard extends AbstractBehavior<CoordinatorShard.Command> {
     }
 
     private Behavior<CoordinatorShard.Command> onListEntities(CoordinatorShard.ListEntities list) {
-        list.reply().complete(new EntityList(Errors.COORDINATOR_LOAD_IN_PROGRESS, List.of()));
+        list.reply().arrived(List.of(), Errors.COORDINATOR_LOAD_IN_PROGRESS);
         return this;
     }
 
@@ -119,6 +119,10 @@ final class LoadingShard extends AbstractBehavior<CoordinatorShard.Command> {
     }
 
     private Behavior<CoordinatorShard.Command> onReplayFailed(CoordinatorShard.ReplayFailed failed) {
+        if (failed.cause().getCause() instanceof LogReplay.NoRoom || failed.cause() instanceof LogReplay.NoRoom) {
+            // The warning about the heap names the partition, and the host tries again.
+            return resign();
+        }
         LOG.error(
                 "replaying partition={} epoch={} failed; its {} are unavailable until the next attempt",
                 term.partition().id().topicPartition(),

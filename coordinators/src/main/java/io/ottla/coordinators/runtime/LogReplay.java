@@ -4,14 +4,16 @@ import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.coordinators.runtime.format.MalformedRecordException;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
-import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.storage.LogSlice;
 import io.ottla.storage.ReadResult;
 import io.ottla.storage.disk.StorageException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
@@ -25,14 +27,28 @@ final class LogReplay {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int FIRST_CHUNK_BYTES = 1 << 14;
 
+    /** So many entities may be in their full form before the idle ones get their small one. */
+    private static final int MAX_TOUCHED = 500;
+
     private final ShardTerm term;
     private final long end;
-    private final Map<String, Entity> entities = new HashMap<>();
+    private final IdleEntities idle;
+    private final Map<String, IdleEntities.Awake> awake = new HashMap<>();
+
+    /** The entities that have replayed a record since the last {@link #settle}. */
+    private final Set<String> touched = new HashSet<>();
+
     private final OpenTransactions transactions = new OpenTransactions();
     private ByteBuffer buffer = ByteBuffer.allocate(0);
     private long offset;
 
+    /** The heap has no room for the partition's entities. Loading them would end the node (safety rule X2). */
+    static final class NoRoom extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     LogReplay(ShardTerm term, long end) {
+        this.idle = new IdleEntities(term);
         this.term = term;
         this.end = end;
     }
@@ -42,14 +58,36 @@ final class LogReplay {
      *
      * @throws IllegalStateException if the partition is lost meanwhile
      * @throws StorageException if the log is damaged
+     * @throws NoRoom if the heap is too full
      */
     ReplayedState state() {
         boolean more = end > 0;
         while (more) {
             more = readOn() && offset < end;
+            settle();
         }
-        entities.values().removeIf(Entity::isVacant);
-        return new ReplayedState(entities, transactions);
+        awake.values().removeIf(one -> one.entity().isVacant());
+        return new ReplayedState(awake.values(), idle, transactions);
+    }
+
+    /** Charges what was replayed, and keeps idle entities in their small form. */
+    private void settle() {
+        for (String id : touched) {
+            awake.computeIfPresent(id, (same, one) -> {
+                Optional<IdleEntity> form = one.entity().idle();
+                form.ifPresentOrElse(
+                        small -> idle.put(id, small, one.charge()),
+                        () -> one.charge().set(one.entity().heapBytes()));
+                return form.isPresent() ? null : one;
+            });
+        }
+        touched.clear();
+        String partition = term.partition().id().topicPartition().toString();
+        long loadedBytes = term.tally().bytes();
+        if (loadedBytes > 0 && !term.tally().account().admitsLoad(partition, loadedBytes)) {
+            term.tally().close();
+            throw new NoRoom();
+        }
     }
 
     private boolean readOn() {
@@ -139,6 +177,9 @@ final class LogReplay {
 
     private void replay(CoordinatorRecord record) {
         transactions.note(record);
-        entities.computeIfAbsent(record.entityId(), term.kind()::create).replay(record);
+        awake.computeIfAbsent(record.entityId(), idle::wake).entity().replay(record);
+        if (touched.add(record.entityId()) && touched.size() >= MAX_TOUCHED) {
+            settle();
+        }
     }
 }

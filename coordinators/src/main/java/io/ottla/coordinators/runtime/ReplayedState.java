@@ -1,7 +1,6 @@
 package io.ottla.coordinators.runtime;
 
-import io.ottla.coordinators.runtime.state.Entity;
-import java.util.Map;
+import java.util.Collection;
 
-/** The result of a log replay: the entities, and which of them have records in open transactions. */
-record ReplayedState(Map<String, Entity> entities, OpenTransactions transactions) {}
+/** The result of a log replay: the entities that need an actor, the idle ones, and which have records in open transactions. */
+record ReplayedState(Collection<IdleEntities.Awake> busy, IdleEntities idle, OpenTransactions transactions) {}

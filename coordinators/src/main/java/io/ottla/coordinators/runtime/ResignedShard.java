@@ -27,7 +27,7 @@ final class ResignedShard {
                     return Behaviors.same();
                 })
                 .onMessage(CoordinatorShard.ListEntities.class, list -> {
-                    list.reply().complete(new EntityList(Errors.NONE, List.of()));
+                    list.reply().arrived(List.of(), Errors.NONE);
                     return Behaviors.same();
                 })
                 .onMessage(CoordinatorShard.EndTransaction.class, end -> {

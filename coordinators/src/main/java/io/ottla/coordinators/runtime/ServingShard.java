@@ -1,6 +1,5 @@
 package io.ottla.coordinators.runtime;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.PostStop;
@@ -11,35 +10,43 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ottla.actors.marker.TransactionEnd;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
-import io.ottla.coordinators.runtime.state.CoordinatorRecord;
-import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.runtime.state.EntityListing;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.time.Duration;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A shard whose state is as committed: it has an actor for each entity and appends what they want written. */
+/** A shard whose state is as committed: it hosts the entities and appends what they want written. */
 final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(ServingShard.class);
+
+    /** By then the node has compared its clock with those of the others (safety rule R12). */
+    private static final Duration FIRST_EXPIRY = Duration.ofSeconds(3);
+
+    /** While the heap is crowded, what has expired must not wait for the next interval. */
+    private static final long EXPIRE_WHILE_CROWDED_MS = 30_000;
 
     private final TimerScheduler<CoordinatorShard.Command> timers;
     private final ShardTerm term;
     private final AppendPipeline pipeline;
     private final OpenTransactions transactions;
-    private final Map<String, Hosted> hosted = new HashMap<>();
+    private final HostedEntities entities;
+    private final Function<String, CoordinatorCommand> expire;
+    private long expiredAtMs;
 
     private ServingShard(
             ActorContext<CoordinatorShard.Command> context,
             TimerScheduler<CoordinatorShard.Command> timers,
             ShardTerm term,
-            OpenTransactions transactions) {
+            ReplayedState replayed) {
         super(context);
         this.timers = timers;
         this.term = term;
-        this.transactions = transactions;
+        this.transactions = replayed.transactions();
+        this.entities = new HostedEntities(context, timers, term, replayed.idle());
+        this.expire = term.kind()::expire;
+        this.expiredAtMs = term.moments().now().steadyMs();
         this.pipeline = new AppendPipeline(term, context.getSelf());
     }
 
@@ -49,9 +56,9 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
             ShardTerm term,
             ReplayedState replayed,
             HeldCommands held) {
-        ServingShard shard = new ServingShard(context, timers, term, replayed.transactions());
+        ServingShard shard = new ServingShard(context, timers, term, replayed);
         try {
-            replayed.entities().values().forEach(shard::host);
+            replayed.busy().forEach(shard.entities::host);
         } catch (RuntimeException failure) {
             shard.logFailure(failure);
             held.refuse(Errors.NOT_COORDINATOR);
@@ -60,13 +67,16 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
         held.handOver(shard::execute);
         timers.startTimerWithFixedDelay(
                 CoordinatorShard.Expire.INSTANCE, term.kind().expiryInterval());
-        if (!replayed.entities().isEmpty()) {
+        if (term.kind().expiresOnLoad() || term.tally().account().isCrowded()) {
+            timers.startSingleTimer("first expiry", CoordinatorShard.Expire.INSTANCE, FIRST_EXPIRY);
+        }
+        if (shard.entities.size() > 0) {
             LOG.info(
                     "serving partition={} epoch={} {}={}",
                     term.partition().id().topicPartition(),
                     term.leaderEpoch(),
                     term.kind().entities(),
-                    replayed.entities().size());
+                    shard.entities.size());
         }
         return shard;
     }
@@ -79,7 +89,9 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
                 .onMessage(CoordinatorShard.Flush.class, this::onFlush)
                 .onMessage(CoordinatorShard.Appended.class, this::onAppended)
                 .onMessage(CoordinatorShard.Listed.class, this::onListed)
-                .onMessage(CoordinatorShard.Vacant.class, this::onVacant)
+                .onMessage(CoordinatorShard.Idle.class, this::onIdle)
+                .onMessage(CoordinatorShard.Rest.class, this::onRest)
+                .onMessage(CoordinatorShard.SweepOn.class, this::onSweepOn)
                 .onMessage(CoordinatorShard.ListEntities.class, this::onListEntities)
                 .onMessage(CoordinatorShard.Expire.class, this::onExpire)
                 .onMessage(CoordinatorShard.TellAll.class, this::onTellAll)
@@ -98,40 +110,22 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
     }
 
     private void execute(CoordinatorCommand command) {
-        if (term.lasts()) {
-            Hosted entity = hosted.get(command.entityId());
-            if (entity == null) {
-                try {
-                    entity = host(term.kind().create(command.entityId()));
-                } catch (RuntimeException failure) {
-                    logFailure(failure);
-                    command.refuse(Errors.UNKNOWN_SERVER_ERROR);
-                    return;
-                }
-            }
-            entity.execute(command);
-        } else {
+        if (!term.lasts()) {
             command.refuse(Errors.NOT_COORDINATOR);
+            return;
+        }
+        try {
+            entities.execute(command);
+        } catch (RuntimeException failure) {
+            logFailure(failure);
+            command.refuse(Errors.UNKNOWN_SERVER_ERROR);
         }
     }
 
-    private Hosted host(Entity entity) {
-        EntityListing listing = entity.listing();
-        ActorRef<EntityActor.Command> actor = getContext()
-                .spawnAnonymous(EntityActor.create(
-                        getContext().getSelf(),
-                        entity,
-                        term.kind().journal(entity),
-                        term.moments(),
-                        term.kind().writeTimeout()));
-        getContext().watch(actor);
-        Hosted added = new Hosted(actor, listing);
-        hosted.put(entity.id(), added);
-        return added;
-    }
-
     private Behavior<CoordinatorShard.Command> onWrite(CoordinatorShard.Write write) {
-        pipeline.add(write);
+        if (entities.accepts(write)) {
+            pipeline.add(write);
+        }
         return this;
     }
 
@@ -173,12 +167,7 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
     private void ended(CoordinatorShard.EndTransaction transaction) {
         TransactionEnd end = transaction.end();
         for (String id : transactions.end(end.producer().id())) {
-            CoordinatorRecord record =
-                    term.kind().transactionEnded(id, end.producer().id(), end.committed());
-            Hosted entity = hosted.get(id);
-            if (entity != null) {
-                entity.actor.tell(new EntityActor.Replay(record));
-            }
+            entities.replay(term.kind().transactionEnded(id, end.producer().id(), end.committed()));
         }
         transaction.reply().complete(Errors.NONE);
     }
@@ -189,40 +178,42 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
     }
 
     private Behavior<CoordinatorShard.Command> onListed(CoordinatorShard.Listed listed) {
-        Hosted entity = hosted.get(listed.listing().id());
-        if (entity != null) {
-            entity.listing = listed.listing();
+        entities.listed(listed.listing());
+        return this;
+    }
+
+    private Behavior<CoordinatorShard.Command> onIdle(CoordinatorShard.Idle idle) {
+        entities.isIdle(idle);
+        if (term.tally().account().isCrowded()
+                && term.moments().now().steadyMs() - expiredAtMs >= EXPIRE_WHILE_CROWDED_MS) {
+            return onExpire(CoordinatorShard.Expire.INSTANCE);
         }
         return this;
     }
 
-    private Behavior<CoordinatorShard.Command> onVacant(CoordinatorShard.Vacant vacant) {
-        Hosted entity = hosted.get(vacant.id());
-        // Only if no command has been sent after those it had seen when it said so.
-        if (entity != null && entity.sent == vacant.executed()) {
-            hosted.remove(vacant.id());
-            getContext().unwatch(entity.actor);
-            getContext().stop(entity.actor);
-        }
+    private Behavior<CoordinatorShard.Command> onRest(CoordinatorShard.Rest rest) {
+        entities.restAll();
+        return this;
+    }
+
+    private Behavior<CoordinatorShard.Command> onSweepOn(CoordinatorShard.SweepOn on) {
+        entities.sweepOn();
         return this;
     }
 
     private Behavior<CoordinatorShard.Command> onListEntities(CoordinatorShard.ListEntities list) {
-        List<EntityListing> known = hosted.values().stream()
-                .map(entity -> entity.listing)
-                .filter(EntityListing::visible)
-                .toList();
-        list.reply().complete(new EntityList(Errors.NONE, known));
+        list.reply().add(entities.listings().filter(EntityListing::visible).filter(list.matches()));
         return this;
     }
 
-    private Behavior<CoordinatorShard.Command> onExpire(CoordinatorShard.Expire expire) {
-        hosted.forEach((id, entity) -> entity.execute(term.kind().expire(id)));
+    private Behavior<CoordinatorShard.Command> onExpire(CoordinatorShard.Expire due) {
+        expiredAtMs = term.moments().now().steadyMs();
+        entities.tellAll(expire);
         return this;
     }
 
     private Behavior<CoordinatorShard.Command> onTellAll(CoordinatorShard.TellAll tellAll) {
-        hosted.forEach((id, entity) -> entity.execute(tellAll.command().apply(id)));
+        entities.tellAll(tellAll.command());
         return this;
     }
 
@@ -248,28 +239,7 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
 
     private Behavior<CoordinatorShard.Command> resign() {
         pipeline.abandon();
-        hosted.values().forEach(entity -> {
-            getContext().unwatch(entity.actor);
-            entity.actor.tell(new EntityActor.Resign(Errors.NOT_COORDINATOR));
-        });
-        hosted.clear();
+        entities.resign();
         return ResignedShard.create(getContext(), timers, term);
-    }
-
-    /** An entity's actor, and what the shard knows of it. */
-    private static final class Hosted {
-        private final ActorRef<EntityActor.Command> actor;
-        private EntityListing listing;
-        private long sent;
-
-        Hosted(ActorRef<EntityActor.Command> actor, EntityListing listing) {
-            this.actor = actor;
-            this.listing = listing;
-        }
-
-        void execute(CoordinatorCommand command) {
-            sent++;
-            actor.tell(new EntityActor.Execute(command));
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.coordinators.runtime;
 import akka.actor.typed.ActorRef;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.limits.Tally;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param partition the partition of the coordinator's topic
  * @param leaderEpoch the epoch that its appends carry
  * @param kind what is coordinated, with its settings as they were when the term began
+ * @param tally what its entities take of the heap; it is closed when the term ends
  * @param moments tells the time
  * @param blocking runs what may wait for the disk
  * @param over told of the shard, once, when it has given the term up
@@ -21,6 +23,7 @@ record ShardTerm(
         PartitionHandle partition,
         int leaderEpoch,
         CoordinatorKind kind,
+        Tally tally,
         Moments moments,
         Executor blocking,
         Consumer<ActorRef<CoordinatorShard.Command>> over) {

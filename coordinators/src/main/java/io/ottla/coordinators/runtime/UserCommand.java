@@ -4,7 +4,7 @@ import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/** A command on its way to the entity's actor, with the principal whose share of the {@link EntityMemory} it may use. */
+/** A command on its way to the entity's actor, with the principal who pays for the heap that it takes. */
 public record UserCommand(KafkaPrincipal principal, CoordinatorCommand command) implements CoordinatorCommand {
     @Override
     public String entityId() {

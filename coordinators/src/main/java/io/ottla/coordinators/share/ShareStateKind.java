@@ -10,6 +10,7 @@ import io.ottla.coordinators.runtime.state.Entity;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.ShareState;
 import io.ottla.coordinators.share.state.StateCommand;
+import io.ottla.limits.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +31,11 @@ record ShareStateKind(
     @Override
     public String entities() {
         return "share partitions";
+    }
+
+    @Override
+    public HeapShare share() {
+        return HeapShare.SHARE_PARTITIONS;
     }
 
     @Override

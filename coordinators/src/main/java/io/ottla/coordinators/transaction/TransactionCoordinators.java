@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
@@ -126,11 +127,15 @@ public final class TransactionCoordinators {
         return markers;
     }
 
-    /** Lists the transactional ids of all shards of this node. */
-    public void list(Reply<TransactionList> reply) {
-        coordinators.list(list -> reply.complete(new TransactionList(
-                list.error(),
-                list.entities().stream().map(TransactionListing.class::cast).toList())));
+    /** Lists the transactional ids of all shards of this node that match. */
+    public void list(Predicate<TransactionListing> matches, Reply<TransactionList> reply) {
+        coordinators.list(
+                listing -> matches.test((TransactionListing) listing),
+                list -> reply.complete(new TransactionList(
+                        list.error(),
+                        list.entities().stream()
+                                .map(TransactionListing.class::cast)
+                                .toList())));
     }
 
     /** This node leads a partition of the transaction topic in this epoch; its view says so already. */

@@ -14,6 +14,7 @@ import io.ottla.coordinators.transaction.state.Transaction;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
 import io.ottla.coordinators.transaction.state.TransactionLimits;
 import io.ottla.coordinators.transaction.state.TransactionRecord;
+import io.ottla.limits.HeapShare;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -54,6 +55,16 @@ record TransactionKind(
     @Override
     public Duration writeTimeout() {
         return WRITE_TIMEOUT;
+    }
+
+    @Override
+    public HeapShare share() {
+        return HeapShare.TRANSACTIONAL_IDS;
+    }
+
+    @Override
+    public boolean expiresOnLoad() {
+        return true;
     }
 
     @Override

@@ -12,6 +12,9 @@ import io.ottla.coordinators.group.state.JoinProtocol;
 import io.ottla.coordinators.group.state.JoinResult;
 import io.ottla.coordinators.group.state.OffsetsAnswer;
 import io.ottla.coordinators.group.state.SyncResult;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
 import io.ottla.storage.append.AppendOrigin;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -19,9 +22,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -241,6 +247,69 @@ class CoordinatorShardTest {
         rig.groups.onTopicsDeleted(Set.of("orders"));
 
         assertThat(rig.fetch("group").offsets()).isEmpty();
+    }
+
+    @Test
+    void idleGroupsHaveNoActorAlsoAfterALoadAndAreReadListedAndSwept() throws Exception {
+        start(List.of(NODE));
+        int groups = 2_000;
+        for (int group = 0; group < groups; group++) {
+            rig.commit("idle-" + group, group);
+        }
+        // An actor alone would take 2,000 bytes.
+        await().until(() -> heldByIdleGroups() < groups * 1_000);
+        rig.startShardAgain();
+        await().until(() -> rig.list().groups().size() == groups);
+        long loaded = heldByIdleGroups();
+        assertThat(loaded).isBetween(groups * 300L, groups * 600L);
+
+        for (int group = 0; group < groups; group++) {
+            assertThat(rig.fetch("idle-" + group)
+                            .offsets()
+                            .get(CoordinatorRig.ORDERS)
+                            .offset())
+                    .isEqualTo(group);
+        }
+        assertThat(heldByIdleGroups()).isEqualTo(loaded);
+
+        rig.groups.onTopicsDeleted(Set.of("orders"));
+        assertThat(rig.fetch("idle-1999").offsets())
+                .as("before the sweep comes to it")
+                .isEmpty();
+        await().until(() -> rig.list().groups().isEmpty() && heldByIdleGroups() == 0);
+    }
+
+    @Test
+    void losesNoCommitWhileActorsComeAndGo() throws Exception {
+        start(List.of(NODE));
+        int groups = 300;
+        Random random = new Random(1);
+        long[] last = new long[groups];
+        Semaphore window = new Semaphore(50);
+        AtomicInteger refused = new AtomicInteger();
+        for (int commit = 1; commit <= 20_000; commit++) {
+            int group = commit <= groups ? commit - 1 : random.nextInt(groups);
+            last[group] = commit;
+            window.acquire();
+            rig.groups.tell(CoordinatorRig.committing("busy-" + group, commit, answer -> {
+                refused.addAndGet(answer.error() == Errors.NONE ? 0 : 1);
+                window.release();
+            }));
+        }
+
+        await().until(() -> window.availablePermits() == 50);
+        assertThat(refused).hasValue(0);
+        for (int group = 0; group < groups; group++) {
+            assertThat(rig.fetch("busy-" + group)
+                            .offsets()
+                            .get(CoordinatorRig.ORDERS)
+                            .offset())
+                    .isEqualTo(last[group]);
+        }
+    }
+
+    private static long heldByIdleGroups() {
+        return HeapAccount.OF_PROCESS.bytesOf(Holder.of(HeapShare.GROUPS, null, "idle"));
     }
 
     @Test

@@ -17,7 +17,13 @@ import io.ottla.coordinators.group.state.OffsetToCommit;
 import io.ottla.coordinators.group.state.OffsetsAnswer;
 import io.ottla.coordinators.group.state.SyncResult;
 import io.ottla.coordinators.group.state.TestGroups;
+import io.ottla.coordinators.group.state.consumer.HeartbeatAnswer;
 import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.IdleEntity;
+import io.ottla.limits.Charge;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,6 +34,7 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.utils.Bytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +45,7 @@ class EntityActorTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final GroupLimits LIMITS = new GroupLimits(1, 1_000_000, 100, 1_000, 0, 100, 1_000);
 
+    private final HeapAccount heap = new HeapAccount(256 << 20);
     private final TestInbox<CoordinatorShard.Command> shard = TestInbox.create();
     private BehaviorTestKit<EntityActor.Command> actor =
             start(new Group(ID, LIMITS, TestGroups.CONTEXT, TestGroups.NO_OTHERS));
@@ -104,7 +112,11 @@ class EntityActorTest {
 
         assertThat(deleted).containsExactly(Errors.NONE);
         assertThat(fetch(true).offsets()).isEmpty();
-        assertThat(shard.getAllReceived()).last().isInstanceOf(CoordinatorShard.Vacant.class);
+        assertThat(shard.getAllReceived())
+                .last()
+                .isInstanceOfSatisfying(
+                        CoordinatorShard.Idle.class,
+                        idle -> assertThat(idle.form()).isSameAs(IdleEntity.NOTHING));
     }
 
     @Test
@@ -155,7 +167,59 @@ class EntityActorTest {
     void saysWhenNothingIsLeftOfIt() {
         fetch(false);
 
-        assertThat(shard.getAllReceived()).containsExactly(new CoordinatorShard.Vacant(ID, 1));
+        assertThat(shard.getAllReceived())
+                .containsExactly(new CoordinatorShard.Idle(ID, actor.getRef(), 1, IdleEntity.NOTHING));
+    }
+
+    @Test
+    void aShortHeapRefusesANewGroupForGoodAndOneThatExistsOnlyLaterAndRetriably() {
+        List<OffsetsAnswer> answers = new ArrayList<>();
+        Holder holder = Holder.of(HeapShare.GROUPS, null, ID);
+        long free = heap.limit() - heap.held();
+        heap.add(holder, free);
+        commit(1, answers);
+        heap.add(holder, -free);
+        commit(1, answers);
+        actor.run(new EntityActor.Committed(nextWrite().writeId()));
+
+        heap.add(holder, free);
+        actor.run(execute(commitTo(1, answers)));
+        actor.run(new EntityActor.Committed(nextWrite().writeId()));
+        heap.add(holder, free);
+        actor.run(execute(commitTo(2, answers)));
+        commit(2, answers);
+        actor.run(new EntityActor.Committed(nextWrite().writeId()));
+
+        assertThat(answers)
+                .extracting(OffsetsAnswer::error)
+                .containsExactly(
+                        Errors.POLICY_VIOLATION,
+                        Errors.NONE,
+                        Errors.NONE,
+                        Errors.COORDINATOR_LOAD_IN_PROGRESS,
+                        Errors.NONE);
+    }
+
+    @Test
+    void theFirstUserWhoHasLoggedInPaysAndAHeartbeatSaysWhyItIsRefused() {
+        KafkaPrincipal alice = new KafkaPrincipal("User", "alice");
+        for (KafkaPrincipal user : List.of(KafkaPrincipal.ANONYMOUS, alice, new KafkaPrincipal("User", "bob"))) {
+            actor.run(new EntityActor.Execute(new UserCommand(user, commitTo(0, new ArrayList<>()))));
+            actor.run(new EntityActor.Committed(nextWrite().writeId()));
+        }
+
+        assertThat(heap.largest(3))
+                .extracting(holding -> holding.holder().name())
+                .containsExactly("User:alice");
+        assertThat(HeartbeatAnswer.failed(Errors.POLICY_VIOLATION).message().orElseThrow())
+                .contains("heap is short", "OTTLA_HEAP_OPTS");
+    }
+
+    private static GroupCommand commitTo(int partition, List<OffsetsAnswer> answers) {
+        OffsetToCommit offset =
+                new OffsetToCommit(new TopicPartition("orders", partition), Uuid.ZERO_UUID, 1, -1, "", -1);
+        return new GroupCommand.CommitOffsets(
+                ID, "", Optional.empty(), -1, Optional.empty(), List.of(offset), answers::add);
     }
 
     @Test
@@ -206,6 +270,7 @@ class EntityActorTest {
         return BehaviorTestKit.create(EntityActor.create(
                 shard.getRef(),
                 entity,
+                new Charge(heap.tally(), Holder.of(HeapShare.GROUPS, null, ID)),
                 () -> {},
                 new Moments(new ClusterClock(Clock.systemUTC(), Uptime::ms), System::nanoTime),
                 Duration.ofSeconds(5)));

@@ -6,6 +6,7 @@ import akka.actor.typed.DispatcherSelector;
 import io.ottla.http.rest.kafka.ClientPair;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.ProducerBuffers;
+import io.ottla.limits.HeapShare;
 import io.ottla.schemas.LruCache;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
@@ -31,8 +32,7 @@ final class CallerEndpoints implements AutoCloseable {
     private final KafkaClients proxy;
     private final BiFunction<KafkaClients, Rights, List<Endpoint>> table;
     private final LruCache<Rights, List<Endpoint>> tables = new LruCache<>(MAX_TABLES);
-    private final ProducerBuffers buffers =
-            new ProducerBuffers(Runtime.getRuntime().maxMemory() / 8, MAX_ACTIVE_USERS);
+    private final ProducerBuffers buffers = new ProducerBuffers(HeapShare.PRODUCER_BUFFERS.bytes(), MAX_ACTIVE_USERS);
     private final ClientPool<ClientPair> pool;
     private final Cancellable expiry;
 

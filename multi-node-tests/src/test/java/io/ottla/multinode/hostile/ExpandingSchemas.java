@@ -1,6 +1,7 @@
 package io.ottla.multinode.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -131,7 +132,9 @@ record ExpandingSchemas(String bootstrap, HttpUser mallory, HttpUser alice) {
                                 schema("AVRO", "'int'").toString())
                         .statusCode())
                 .isEqualTo(200);
-        assertThat(alice.call("GET", "/health/ready", "").body()).contains("nearly full");
+        await().untilAsserted(() -> assertThat(
+                        alice.call("GET", "/console/api/problems", "").body())
+                .contains("refused more schemas of User:mallory"));
         List<CompletableFuture<HttpResponse<Void>>> lists = Stream.generate(
                         () -> mallory.start("GET", "/schemas", "", BodyHandlers.discarding()))
                 .limit(6)

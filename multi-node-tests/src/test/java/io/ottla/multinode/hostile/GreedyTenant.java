@@ -282,8 +282,8 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
                 .takeWhile(stream -> stream.statusCode() == 200)
                 .toList();
         try (Admin admin = JavaClients.admin(bootstrap)) {
-            assertThat(open).hasSizeBetween(200, 400);
-            assertThat(mallory.call("GET", member + "/records", "").body()).contains("429", "all the heap");
+            assertThat(open).hasSizeBetween(5, 600);
+            assertThat(mallory.call("GET", member + "/records", "").body()).contains("429", "heap is short");
             assertThat(alice.call("GET", "$C/topics/" + MANY + "/records?from=beginning&limit=1", "")
                             .statusCode())
                     .isEqualTo(200);

@@ -114,7 +114,7 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
                             "alice-" + topic, Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
                     .all());
             groups.addAll(takesTheReserveWithSmallGroups(topic, offsets));
-            awaitWarning("groups and transactional ids", "User:ANONYMOUS has most");
+            awaitWarning("heap", "groups of tenant*");
             JavaClients.get(admin.deleteConsumerGroups(groups).all());
             JavaClients.get(admin.alterConsumerGroupOffsets(topic, offsets).all());
         }
@@ -163,7 +163,7 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
             Uuid id = JavaClients.get(admin.describeTopics(List.of(topic)).allTopicNames())
                     .get(topic)
                     .topicId();
-            assertThat(IntStream.range(0, 500)
+            assertThat(IntStream.range(0, 1_000)
                             .mapToObj(group -> openShareSession(
                                     connection, fetchOf(id, 200).setGroupId(topic + group)))
                             .filter(error -> error != Errors.NONE)
@@ -233,13 +233,13 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
         assertThat(JavaClients.ends(bootstrap, topic)).hasSize(100);
 
         try (RawConnection connection = RawConnection.open(Utils.getPort(bootstrap))) {
-            assertThat(LongStream.range(0, 3_000)
+            assertThat(LongStream.range(0, 20_000)
                             .mapToObj(id -> produce(connection, topic, id))
-                            .filter(answer -> answer.contains("no memory for another producer"))
+                            .filter(answer -> answer.contains("heap is short"))
                             .findFirst())
                     .isPresent();
         }
-        awaitWarning("idempotent producers", topic);
+        awaitWarning("heap", "producers of " + topic);
 
         try (Producer<String, String> producer = JavaClients.producer(bootstrap, Map.of())) {
             assertThat(producer.send(new ProducerRecord<>("tenant-typed", "fine")))

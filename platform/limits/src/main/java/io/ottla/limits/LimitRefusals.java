@@ -19,11 +19,15 @@ public enum LimitRefusals {
     READ_MEMORY,
     /** An HTTP call is over a quota of bytes. */
     HTTP_QUOTA,
-    /** Groups and transactional ids fill their share of the heap. */
+    /** The heap is too short for a group, a transactional id or a list of them. */
     COORDINATOR_MEMORY,
-    /** Idempotent producers fill their share of the heap. */
+    /** The heap is too short for an idempotent producer. */
     PRODUCER_MEMORY,
-    /** Share partitions and share sessions fill their share of the heap. */
+    /** The heap is too short for partitions or settings. */
+    METADATA_MEMORY,
+    /** The heap is too short for a schema. */
+    SCHEMA_MEMORY,
+    /** The heap is too short for share partitions. */
     SHARE_MEMORY;
 
     @SuppressWarnings("ImmutableEnumChecker") // The heap and the threads belong to the process, and so do their counts.

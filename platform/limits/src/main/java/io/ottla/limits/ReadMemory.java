@@ -1,5 +1,7 @@
 package io.ottla.limits;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * The heap that a node uses for records that HTTP callers read, and for the responses that carry them. Principals have {@link Shares}
  * of it. The last one that finds room may exceed it by one record. Thread-safe.
@@ -8,44 +10,53 @@ public final class ReadMemory implements AutoCloseable {
     /** A record exists as bytes, as a JSON tree and as text, and the text's buffer grows by copying. */
     public static final int COPIES = 4;
 
-    /** The streams and members themselves may take this part of the heap, and an eighth more for principals who hold little. */
-    private static final long READERS_BYTES = Runtime.getRuntime().maxMemory() / 3;
+    private final Tally readers = HeapAccount.OF_PROCESS.tally();
+    private final Shares shares;
+    private final AtomicLong heldBytes = new AtomicLong();
+    private final WorkMeters.Meter<?> meter;
 
-    private final Shares records;
-    private final Shares readers = new Shares(READERS_BYTES, READERS_BYTES / 8);
-
-    /** So many bytes. */
+    /** So many bytes of {@link HeapShare#READ_RECORDS}. */
     public ReadMemory(long limitBytes) {
-        this.records = new Shares(limitBytes);
+        this(HeapShare.READ_RECORDS, limitBytes);
+    }
+
+    /** So many bytes of this share. */
+    public ReadMemory(HeapShare share, long limitBytes) {
+        this.shares = new Shares(limitBytes);
+        this.meter = HeapAccount.OF_PROCESS.work().meter(share, limitBytes, heldBytes, AtomicLong::get);
     }
 
     /** Whether the principal may fetch no more. */
     public synchronized boolean isExhaustedFor(String principal) {
-        return !records.hasRoom(principal, 1);
+        return !hasRoom(principal, 1);
+    }
+
+    private boolean hasRoom(String principal, long more) {
+        shares.setLimit(meter.limit());
+        return shares.hasRoom(principal, more);
     }
 
     /** A new account that holds nothing. */
     public Account account(String principal) {
-        return new Account(records, principal);
+        return new Account(principal);
     }
 
-    /** A new account for what a stream or a member takes without any record: its buffers, and its state for each partition. */
-    public Account ofReader(String principal) {
-        return new Account(readers, principal);
+    /** A new charge for what a stream or a member takes without any record: its buffers, and its state for each partition. */
+    public Charge ofReader(String principal) {
+        return new Charge(readers, new Holder(HeapShare.HTTP_READERS, principal));
     }
 
-    /** It has nothing to close. A node keeps what its parts share as {@link AutoCloseable}. */
     @Override
-    public void close() {}
+    public void close() {
+        readers.close();
+    }
 
     /** The bytes of one reader or one response. */
     public final class Account implements AutoCloseable {
-        private final Shares shares;
         private final String principal;
         private long bytes;
 
-        private Account(Shares shares, String principal) {
-            this.shares = shares;
+        private Account(String principal) {
             this.principal = principal;
         }
 
@@ -53,14 +64,8 @@ public final class ReadMemory implements AutoCloseable {
         public void set(long now) {
             synchronized (ReadMemory.this) {
                 shares.add(principal, now - bytes);
+                heldBytes.addAndGet(now - bytes);
                 bytes = now;
-            }
-        }
-
-        /** Whether its principal could hold this much more. */
-        public boolean hasRoom(long more) {
-            synchronized (ReadMemory.this) {
-                return shares.hasRoom(principal, more);
             }
         }
 
@@ -69,7 +74,7 @@ public final class ReadMemory implements AutoCloseable {
             synchronized (ReadMemory.this) {
                 long before = bytes;
                 set(0);
-                boolean room = shares.hasRoom(principal, Math.max(1, atLeast));
+                boolean room = hasRoom(principal, Math.max(1, atLeast));
                 set(room ? Math.max(atLeast, before) : before);
                 return room;
             }

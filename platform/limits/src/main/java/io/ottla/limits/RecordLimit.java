@@ -10,13 +10,12 @@ public final class RecordLimit {
 
     private static final long LEAST_BYTES = 16 << 20;
     private static final long MOST_BYTES = 1 << 30;
-    private static final int HEAP_DIVISOR = 16;
 
     private RecordLimit() {}
 
     /** The largest record that is read from a batch of this size. One that is no larger than its batch is always read. */
     public static long inBatchOf(int batchBytes) {
-        long share = Math.min(MOST_BYTES, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+        long share = Math.min(MOST_BYTES, HeapShare.ONE_RECORD.bytes());
         return Math.max(Math.max(LEAST_BYTES, share), batchBytes);
     }
 

@@ -3,16 +3,17 @@ package io.ottla.schemas;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded cache that evicts the least recently used entry. Thread-safe. */
 public final class LruCache<K, V> {
     private final int capacity;
-    private final long maxWeight;
+    private LongSupplier maxWeight;
     private final ToLongBiFunction<K, V> weigher;
     private final Map<K, Weighed<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private long weight;
+    private volatile long weight;
 
     private record Weighed<T>(T value, long weight) {}
 
@@ -24,7 +25,7 @@ public final class LruCache<K, V> {
     /** Its entries also weigh at most so much together, but the newest one always stays. */
     public LruCache(int capacity, long maxWeight, ToLongBiFunction<K, V> weigher) {
         this.capacity = capacity;
-        this.maxWeight = maxWeight;
+        this.maxWeight = () -> maxWeight;
         this.weigher = weigher;
     }
 
@@ -49,8 +50,24 @@ public final class LruCache<K, V> {
         remove(key);
         Weighed<V> entry = new Weighed<>(value, weigher.applyAsLong(key, value));
         entries.put(key, entry);
-        weight += entry.weight();
-        while (entries.size() > capacity || (weight > maxWeight && entries.size() > 1)) {
+        weight = weight + entry.weight();
+        trim();
+    }
+
+    /** Makes the most that its entries may weigh follow this supplier. */
+    public synchronized void limitBy(LongSupplier limit) {
+        maxWeight = limit;
+    }
+
+    /** What its entries weigh together. Takes no lock. */
+    public long weight() {
+        return weight;
+    }
+
+    /** Evicts entries until the others fit. */
+    public synchronized void trim() {
+        long most = maxWeight.getAsLong();
+        while (entries.size() > capacity || (weight > most && entries.size() > 1)) {
             remove(entries.keySet().iterator().next());
         }
     }
@@ -58,7 +75,7 @@ public final class LruCache<K, V> {
     /** Removes an entry, if it is there. */
     public synchronized void remove(K key) {
         Weighed<V> removed = entries.remove(key);
-        weight -= removed == null ? 0 : removed.weight();
+        weight = weight - (removed == null ? 0 : removed.weight());
     }
 
     /** Removes all entries. */

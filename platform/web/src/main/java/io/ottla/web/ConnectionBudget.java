@@ -1,6 +1,9 @@
 package io.ottla.web;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.WorkMeters;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +30,7 @@ final class ConnectionBudget {
     /** A search frees this fraction more than is needed, so that it is rare. */
     private static final int SPARE_FRACTION = 64;
 
-    private final long limitBytes;
+    private final WorkMeters.Meter<?> meter;
     private final LongSupplier nanos;
     private final AtomicLong total = new AtomicLong();
     private final AtomicLong ofUsers = new AtomicLong();
@@ -36,7 +39,8 @@ final class ConnectionBudget {
             RateLimitedLog.onceAMinute(LoggerFactory.getLogger(ConnectionBudget.class)::warn);
 
     ConnectionBudget(long limitBytes, LongSupplier nanos) {
-        this.limitBytes = limitBytes;
+        this.meter =
+                HeapAccount.OF_PROCESS.work().meter(HeapShare.HTTP_CONNECTIONS, limitBytes, total, AtomicLong::get);
         this.nanos = nanos;
     }
 
@@ -65,7 +69,7 @@ final class ConnectionBudget {
 
     /** Whether users hold so much that no further connection may stay open. Strangers cannot cause that. */
     boolean endsKeepAlive() {
-        return ofUsers.get() > limitBytes * KEEP_ALIVE_PART;
+        return !meter.allows((long) (ofUsers.get() / KEEP_ALIVE_PART));
     }
 
     long now() {
@@ -79,12 +83,13 @@ final class ConnectionBudget {
     /** Evicts connections until the others fit. */
     void makeRoom() {
         boolean found = true;
-        while (found && total.get() > limitBytes) {
+        while (found && !meter.allows(total.get())) {
             found = evictIfFull();
         }
     }
 
     private synchronized boolean evictIfFull() {
+        long limitBytes = meter.limit();
         long excess = total.get() - limitBytes;
         if (excess <= 0) {
             return false;

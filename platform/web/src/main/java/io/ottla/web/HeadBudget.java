@@ -1,7 +1,9 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.WorkMeters;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,10 +24,10 @@ final class HeadBudget {
     /** A head up to this size is not counted and never refused. It is part of its connection's {@link Footprint}. */
     static final int FREE_BYTES = 4 << 10;
 
-    static final long PORT_BYTES = HeapBudget.HTTP_HEADS.bytes();
+    static final long PORT_BYTES = HeapShare.HTTP_HEADS.bytes();
 
-    /** Connections that a handler works for keep this much against all others. The rest is for heads that arrive. */
-    private static final long WORKING_BYTES = PORT_BYTES * 3 / 4;
+    /** Connections that a handler works for keep this part against all others. The rest is for heads that arrive. */
+    private static final double WORKING_PART = 0.75;
     /** Added to each age, so that size counts among new heads too. */
     private static final long AGE_FLOOR_MS = 100;
 
@@ -33,6 +35,7 @@ final class HeadBudget {
 
     private final RateLimitedLog refusals = RateLimitedLog.onceAMinute(LoggerFactory.getLogger(HeadBudget.class)::warn);
     private final LongSupplier nanos;
+    private final WorkMeters.Meter<?> meter;
     private long total;
 
     /** A connection with a large head. */
@@ -49,6 +52,7 @@ final class HeadBudget {
 
     HeadBudget(LongSupplier nanos) {
         this.nanos = nanos;
+        this.meter = HeapAccount.OF_PROCESS.work().meter(HeapShare.HTTP_HEADS, PORT_BYTES, this, heads -> heads.total);
     }
 
     private record Held(Holder holder, long bytes, long sinceNanos) {
@@ -65,8 +69,9 @@ final class HeadBudget {
             release(holder);
             held.put(holder, new Held(holder, bytes, now));
             total += bytes;
-            while (total > PORT_BYTES) {
-                Holder next = firstOfBusiestAddress(candidates(), now);
+            long limitBytes = meter.limit();
+            while (total > limitBytes) {
+                Holder next = firstOfBusiestAddress(candidates(limitBytes), now);
                 evicted.add(next);
                 release(next);
             }
@@ -74,12 +79,12 @@ final class HeadBudget {
         evicted.forEach(Holder::evict);
     }
 
-    private Collection<Held> candidates() {
+    private Collection<Held> candidates(long limitBytes) {
         List<Held> waiting = held.values().stream()
                 .filter(head -> !head.holder().isWorking())
                 .toList();
         long workingBytes = total - waiting.stream().mapToLong(Held::bytes).sum();
-        return workingBytes > WORKING_BYTES ? held.values() : waiting;
+        return workingBytes > limitBytes * WORKING_PART ? held.values() : waiting;
     }
 
     private static Holder firstOfBusiestAddress(Collection<Held> heads, long nowNanos) {

@@ -1,6 +1,6 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 import java.util.BitSet;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -12,7 +12,7 @@ final class HeadWeight {
     static final int ITEM_BYTES = 256;
 
     /** One head may take a quarter of what all connections may. */
-    static final long MAX_ITEMS = HeapBudget.HTTP_CONNECTIONS.bytes() / 4 / ITEM_BYTES;
+    static final long MAX_ITEMS = HeapShare.HTTP_CONNECTIONS.bytes() / 4 / ITEM_BYTES;
 
     private static final int NAME_BYTES = 384;
     private static final int MAX_CACHED_NAMES = 256;

@@ -1,6 +1,6 @@
 package io.ottla.web;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 
 /** The heap that callers can make a node's HTTP ports hold. All ports of a node share one. Thread-safe. */
 public final class HttpMemory {
@@ -9,7 +9,7 @@ public final class HttpMemory {
 
     /** Unused memory with the shares of this process. */
     public HttpMemory() {
-        this(HeapBudget.HTTP_CONNECTIONS.bytes());
+        this(HeapShare.HTTP_CONNECTIONS.bytes());
     }
 
     HttpMemory(long connectionBytes) {

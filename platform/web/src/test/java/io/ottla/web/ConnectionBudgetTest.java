@@ -2,7 +2,7 @@ package io.ottla.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 import io.ottla.web.Footprint.Role;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ class ConnectionBudgetTest {
 
     private long nanos;
     private final ConnectionBudget budget =
-            new ConnectionBudget(HeapBudget.HTTP_CONNECTIONS.of(1_024L * MIB), () -> nanos);
+            new ConnectionBudget(HeapShare.HTTP_CONNECTIONS.of(1_024L * MIB), () -> nanos);
     private final List<String> ended = new ArrayList<>();
 
     @Test

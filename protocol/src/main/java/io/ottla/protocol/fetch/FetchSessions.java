@@ -1,6 +1,8 @@
 package io.ottla.protocol.fetch;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,7 +33,7 @@ public final class FetchSessions {
     static final long MAX_SESSION_BYTES = 8 << 20;
 
     private final int slots;
-    private final long budgetBytes;
+    private final WorkMeters.Meter<?> meter;
     private long usedBytes;
     private final IntSupplier randomIds;
 
@@ -70,13 +72,14 @@ public final class FetchSessions {
      * @param randomIds where new session ids come from; must be hard to guess, as whoever knows one may use it
      */
     public FetchSessions(int slots, IntSupplier randomIds) {
-        this(slots, HeapBudget.FETCH_SESSIONS.bytes(), randomIds);
+        this(slots, HeapShare.FETCH_SESSIONS.bytes(), randomIds);
     }
 
     FetchSessions(int slots, long budgetBytes, IntSupplier randomIds) {
         this.slots = slots;
-        this.budgetBytes = budgetBytes;
         this.randomIds = randomIds;
+        this.meter =
+                HeapAccount.OF_PROCESS.work().meter(HeapShare.FETCH_SESSIONS, budgetBytes, this, all -> all.usedBytes);
     }
 
     /** Finds out what a request reads, and moves its session on. */
@@ -157,7 +160,7 @@ public final class FetchSessions {
 
     /** Closes unused sessions, and for a follower those of consumers, until these bytes fit. */
     private boolean freeBytes(long bytes, boolean follower, long nowMs) {
-        while (usedBytes + bytes > budgetBytes) {
+        while (bytes > 0 && !meter.allows(usedBytes + bytes)) {
             Optional<Slot> victim = unused(nowMs)
                     .or(() -> sessions.values().stream()
                             .filter(slot -> follower && !slot.follower)

@@ -1,6 +1,7 @@
 package io.ottla.protocol.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import io.ottla.limits.HeapAccount;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -31,7 +32,7 @@ public record DirectMemory(long bytes) {
             HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
             long given =
                     jvm == null ? 0 : Long.parseLong(jvm.getVMOption(OPTION).getValue());
-            return given > 0 ? given : Runtime.getRuntime().maxMemory();
+            return given > 0 ? given : HeapAccount.OF_PROCESS.heapBytes();
         }
     }
 

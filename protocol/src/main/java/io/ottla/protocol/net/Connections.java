@@ -1,6 +1,8 @@
 package io.ottla.protocol.net;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import io.ottla.protocol.net.memory.RequestHeap;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -20,7 +22,7 @@ final class Connections {
     private static final int DISPLACED_FRACTION = 100;
 
     private final KafkaPortSettings settings;
-    private final int fitting;
+    private final WorkMeters.Meter<?> meter;
     private final RequestHeap heap;
     private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger admitted = new AtomicInteger();
@@ -29,13 +31,19 @@ final class Connections {
     Connections(KafkaPortSettings settings) {
         this(
                 settings,
-                HeapBudget.CONNECTIONS.count(CONNECTION_BYTES, Integer.MAX_VALUE),
-                new RequestHeap(HeapBudget.REQUESTS.bytes()));
+                HeapShare.CONNECTIONS.count(CONNECTION_BYTES, Integer.MAX_VALUE),
+                new RequestHeap(HeapShare.REQUESTS.bytes()));
     }
 
     /** The heap has room for {@code fitting} connections. */
     Connections(KafkaPortSettings settings, int fitting, RequestHeap heap) {
-        this.fitting = fitting;
+        this.meter = HeapAccount.OF_PROCESS
+                .work()
+                .meter(
+                        HeapShare.CONNECTIONS,
+                        (long) fitting * CONNECTION_BYTES,
+                        open,
+                        all -> (long) all.size() * CONNECTION_BYTES);
         this.heap = heap;
         this.settings = settings;
     }
@@ -65,9 +73,13 @@ final class Connections {
 
     /** Returns the connections that must be closed to make room: those that have been idle for longest. */
     List<Connection> add(Connection connection) {
-        List<Connection> displaced = open.size() < fitting ? List.of() : takeIdlest();
+        List<Connection> displaced = hasRoom() ? List.of() : takeIdlest();
         open.add(connection);
         return displaced;
+    }
+
+    private boolean hasRoom() {
+        return meter.allows((open.size() + 1L) * CONNECTION_BYTES);
     }
 
     private synchronized List<Connection> takeIdlest() {
@@ -76,7 +88,7 @@ final class Connections {
         List<Connection> idlest = open.stream()
                 .map(one -> new Idle(one, nowNanos - one.stillSinceNanos(nowNanos)))
                 .sorted(Comparator.comparingLong(Idle::nanos).reversed())
-                .limit(open.size() < fitting ? 0 : 1 + fitting / DISPLACED_FRACTION)
+                .limit(hasRoom() ? 0 : 1 + open.size() / DISPLACED_FRACTION)
                 .map(Idle::connection)
                 .toList();
         idlest.forEach(open::remove);

@@ -50,4 +50,9 @@ final class PendingLogins<T> {
             }
         }
     }
+
+    /** How many there are; a moment old on another thread. */
+    int size() {
+        return size;
+    }
 }

@@ -2,8 +2,10 @@ package io.ottla.protocol.net;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.RateLimitedLog;
+import io.ottla.limits.WorkMeters;
 import io.ottla.protocol.listener.ListenerSecurity;
 import io.ottla.protocol.net.frames.LoginFrames;
 import io.ottla.protocol.net.memory.RequestMemory;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** The bounded resources that the logins of one listener share. A flood of logins at one listener uses none of another's. Thread-safe. */
 final class SecuredListener {
     /** Half of the share, because a growing buffer doubles. */
-    private static final long LOGIN_MEMORY_BYTES = HeapBudget.LARGE_LOGINS.bytes() / 2;
+    private static final long LOGIN_MEMORY_BYTES = HeapShare.LARGE_LOGINS.bytes() / 2;
 
     /** A message of the ordinary size, and as much that was sent ahead. */
     private static final int PENDING_LOGIN_BYTES = 2 * LoginFrames.FREE_BYTES;
@@ -39,13 +41,21 @@ final class SecuredListener {
         this.security = security;
         this.plainChecks = new LoginChecks(threads.get());
         this.otherChecks = new LoginChecks(threads.get());
-        this.pending = new PendingLogins<>(maxPending(security.get().settings()));
+        int maxPending = maxPending(security.get().settings());
+        this.pending = new PendingLogins<>(maxPending);
+        WorkMeters work = HeapAccount.OF_PROCESS.work();
+        work.watch(
+                HeapShare.PENDING_LOGINS,
+                (long) maxPending * PENDING_LOGIN_BYTES,
+                pending,
+                all -> (long) all.size() * PENDING_LOGIN_BYTES);
+        work.watch(HeapShare.LARGE_LOGINS, 2 * LOGIN_MEMORY_BYTES, loginMemory, memory -> 2 * memory.heldBytes());
     }
 
     /** A small heap lowers the default, but never a number that the operator has set. */
     static int maxPending(BrokerSettings settings) {
         int wanted = settings.getInt(MAX_PENDING);
-        return settings.isSet(MAX_PENDING) ? wanted : HeapBudget.PENDING_LOGINS.count(PENDING_LOGIN_BYTES, wanted);
+        return settings.isSet(MAX_PENDING) ? wanted : HeapShare.PENDING_LOGINS.count(PENDING_LOGIN_BYTES, wanted);
     }
 
     private static Executor newThread() {

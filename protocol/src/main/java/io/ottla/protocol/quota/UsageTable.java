@@ -1,6 +1,7 @@
 package io.ottla.protocol.quota;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -11,8 +12,11 @@ import java.util.function.Supplier;
 final class UsageTable<K, V> {
     static final long IDLE_MS = 600_000;
 
-    /** A meter with its key takes up to 1 KiB, and clients can fill three tables. */
-    static final int CAPACITY = HeapBudget.QUOTA_METERS.count(3 << 10, 20_000);
+    /** The most that a meter takes with its key. */
+    private static final long METER_BYTES = 1 << 10;
+
+    /** Clients can fill three tables. */
+    static final int CAPACITY = HeapShare.QUOTA_METERS.count(3 * METER_BYTES, 20_000);
 
     private final Map<K, Used<V>> meters = new LinkedHashMap<>(16, 0.75f, true);
     private final Supplier<V> newMeter;
@@ -32,6 +36,9 @@ final class UsageTable<K, V> {
     UsageTable(Supplier<V> newMeter, BiPredicate<V, Long> isAtRest) {
         this.newMeter = newMeter;
         this.isAtRest = isAtRest;
+        HeapAccount.OF_PROCESS
+                .work()
+                .watch(HeapShare.QUOTA_METERS, CAPACITY * METER_BYTES, meters, all -> all.size() * METER_BYTES);
     }
 
     synchronized V of(K key, long nowMs) {

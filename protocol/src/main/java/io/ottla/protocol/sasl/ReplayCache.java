@@ -1,6 +1,7 @@
 package io.ottla.protocol.sasl;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -25,7 +26,7 @@ public final class ReplayCache {
 
     /** A token is valid on every listener that has its service's key. */
     static final ReplayCache OF_PROCESS =
-            new ReplayCache(HeapBudget.KERBEROS_REPLAYS.count(LOGIN_BYTES, Integer.MAX_VALUE));
+            new ReplayCache(HeapShare.KERBEROS_REPLAYS.count(LOGIN_BYTES, Integer.MAX_VALUE));
 
     /** The last quarter is for addresses that have less than this fraction, so that a few cannot keep the others out. */
     private static final int MODEST_FRACTION = 64;
@@ -49,6 +50,13 @@ public final class ReplayCache {
 
     ReplayCache(int capacity) {
         this.capacity = capacity;
+        HeapAccount.OF_PROCESS
+                .work()
+                .watch(
+                        HeapShare.KERBEROS_REPLAYS,
+                        (long) capacity * LOGIN_BYTES,
+                        seen,
+                        all -> (long) all.size() * LOGIN_BYTES);
     }
 
     /** Switches the JDK's cache off. Only for a process that is a node and nothing else, before it first uses Kerberos. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 import io.ottla.protocol.net.frames.RequestReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class ConnectionHeapTest extends ConnectionFixture {
 
     @Test
     void refusesAnArrayBeyondTheShareBeforeItIsBuilt() {
-        int elements = (int) (HeapBudget.REQUESTS.bytes() / RequestReader.ELEMENT_BYTES) + 1;
+        int elements = (int) (HeapShare.REQUESTS.bytes() / RequestReader.ELEMENT_BYTES) + 1;
         ByteBuffer start = Frames.request(taking(0), 1, 1);
         ByteBuffer frame = ByteBuffer.allocate(start.remaining() + elements);
         frame.put(start).putInt(frame.position() - Integer.BYTES, elements).clear();

@@ -5,6 +5,7 @@ import akka.http.javadsl.model.HttpResponse;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
 import io.ottla.limits.RecordLimit;
@@ -15,7 +16,8 @@ import io.ottla.web.endpoint.HttpError;
 
 /** Bounds the copies of stored schemas in responses, until they are sent (safety rule X1). A long list is sent an element at a time. */
 final class LargeAnswers {
-    private static final ReadMemory UNSENT = new ReadMemory(Runtime.getRuntime().maxMemory() / 16);
+    private static final ReadMemory UNSENT =
+            new ReadMemory(HeapShare.REGISTRY_ANSWERS, HeapShare.REGISTRY_ANSWERS.bytes());
     private static final int LONG_LIST_CHARS = 1 << 20;
     private static final int VALUE_CHARS = 20;
 

@@ -4,14 +4,16 @@ import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
 import static org.apache.kafka.common.config.ConfigDef.Type.INT;
 
 import io.ottla.limits.Capability;
+import io.ottla.limits.HeapAccount;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.store.RegistrySettings;
-import io.ottla.web.health.Health;
+import io.ottla.registry.store.RegistryUnavailable;
 import io.ottla.web.health.HealthCheck;
 import io.ottla.web.health.TriedHealth;
+import java.time.Duration;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -38,22 +40,44 @@ public final class RegistryPart implements Part {
                             MEDIUM,
                             "How long a request waits for `_schemas`."));
 
+    private static final Duration CATCH_UP_EVERY = Duration.ofSeconds(5);
+
     /** The node's registry. Other parts may use it whether or not the node serves its API. */
     public static SchemaRegistry registry(PartContext node) {
         AbstractConfig settings = node.settings(SETTINGS);
         node.keepReplicas(RegistrySettings.TOPIC, settings.getInt("replication.factor"));
         node.keepDurable(RegistrySettings.TOPIC);
-        return node.shared(
-                SchemaRegistry.class,
-                () -> new SchemaRegistry(
-                        RegistrySettings.of(
-                                node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
-                        () -> node.allows(Capability.STANDARD_SCHEMAS),
-                        topic -> node.mirrors().writeRefusal(topic),
-                        topic -> node.mirrors().generation(topic)
-                                + node.topicId(topic)
-                                        .map(Uuid::getLeastSignificantBits)
-                                        .orElse(0L)));
+        return node.shared(SchemaRegistry.class, () -> {
+            SchemaRegistry registry = new SchemaRegistry(
+                    RegistrySettings.of(
+                            node.clients(), settings.getInt("replication.factor"), settings.getInt("timeout.ms")),
+                    () -> node.allows(Capability.STANDARD_SCHEMAS),
+                    topic -> node.mirrors().writeRefusal(topic),
+                    topic -> node.mirrors().generation(topic)
+                            + node.topicId(topic)
+                                    .map(Uuid::getLeastSignificantBits)
+                                    .orElse(0L));
+            node.system()
+                    .scheduler()
+                    .scheduleWithFixedDelay(
+                            CATCH_UP_EVERY,
+                            CATCH_UP_EVERY,
+                            () -> catchUp(node, registry),
+                            node.system().executionContext());
+            return registry;
+        });
+    }
+
+    /** A registry reads its log when it is asked. A node that fills up reads it unasked, or other things would take its room (safety rule X2). */
+    private static void catchUp(PartContext node, SchemaRegistry registry) {
+        HeapAccount heap = HeapAccount.OF_PROCESS;
+        if (heap.held() > heap.heapBytes() / 4 && node.hasTopic(RegistrySettings.TOPIC)) {
+            try {
+                var unused = registry.read(image -> image);
+            } catch (RegistryUnavailable stopping) {
+                // The node stops, and needs no room any more.
+            }
+        }
     }
 
     @Override
@@ -77,11 +101,7 @@ public final class RegistryPart implements Part {
         HealthCheck health = new TriedHealth(
                 name(),
                 () -> registry.trouble().map(reason -> "its log cannot be used: " + reason),
-                () -> registry.read(image -> image),
-                () -> registry.isShortOfRoom()
-                        ? new Health.Warning(
-                                "the registry is nearly full: delete versions permanently, or raise the heap")
-                        : Health.ready());
+                () -> registry.read(image -> image));
         return new Running(new RegistryRoutes(node.system(), node.observer(), registry), health, () -> {});
     }
 }

@@ -1,22 +1,28 @@
 package io.ottla.registry.state;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Tally;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/**
- * Keeps the registry within its share of the heap, because every node holds all of it, also after a restart (safety rule X1). Its last
- * quarter is a reserve, of which a principal takes at most as much as stays free (X3). Thread-safe.
- */
-public final class RegistryRoom {
-    private static final long RESERVE_FROM = SchemaMemory.STORED_BYTES / 4 * 3;
+/** Charges the registry to the heap's account, because every node holds all of it, also after a restart (safety rule X2). Thread-safe. */
+public final class RegistryRoom implements AutoCloseable {
+    private final Tally tally;
 
-    /** What each has taken of the reserve through this node. The reserve bounds it. */
-    private final Map<String, Long> taken = new HashMap<>();
+    /** Who has added to each subject first, through this node and since its start. The log does not say. */
+    private final Map<SubjectName, String> payers = new HashMap<>();
 
     private RegistryImage counted = RegistryImage.EMPTY;
-    private long bytes;
+
+    /** The account follows what {@code seen} gives. */
+    public RegistryRoom(HeapAccount heap, Supplier<RegistryImage> seen) {
+        this.tally = heap.tally(unused -> count(seen.get()));
+    }
 
     /**
      * Lets a decision pass if there is room for what it adds.
@@ -24,47 +30,58 @@ public final class RegistryRoom {
      * @throws Refused with 42209
      */
     public synchronized <T> Decision<T> require(String principal, RegistryImage image, Decision<T> decision) {
-        long added = SchemaMemory.added(image, decision.entries());
-        if (added <= 0) {
+        long added = decision.entries().stream()
+                .mapToLong(entry -> SchemaMemory.added(image, entry))
+                .sum();
+        Optional<SubjectName> subject = decision.entries().stream()
+                .flatMap(entry -> subjectOf(entry).stream())
+                .findFirst();
+        if (added <= 0 || subject.isEmpty()) {
             return decision;
         }
-        long after = bytes(image) + added;
-        if (after <= RESERVE_FROM) {
-            taken.clear();
-        } else if (taken.getOrDefault(principal, 0L) + added <= SchemaMemory.STORED_BYTES - after) {
-            taken.merge(principal, added, Long::sum);
-        } else {
-            throw Refused.tooLarge(
-                    "The registry is full: its schemas and settings may take " + (SchemaMemory.STORED_BYTES >> 20)
-                            + " MiB, and you have your share of the rest. Delete versions permanently, or raise the heap in OTTLA_HEAP_OPTS.");
+        count(image);
+        Holder holder = Holder.of(
+                HeapShare.SCHEMAS,
+                payers.getOrDefault(subject.get(), principal),
+                subject.get().name());
+        if (!tally.account().admits(holder, added)) {
+            LimitRefusals.SCHEMA_MEMORY.add();
+            throw Refused.tooLarge("The registry is full. " + HeapAccount.refusal(holder)
+                    + " Only a permanent deletion frees a schema's memory.");
         }
+        payers.putIfAbsent(subject.get(), principal);
         return decision;
     }
 
-    /** Whether the reserve is in use. */
-    public synchronized boolean isShort(RegistryImage image) {
-        return bytes(image) > RESERVE_FROM;
+    private static Optional<SubjectName> subjectOf(LogEntry entry) {
+        if (entry instanceof LogEntry.SchemaPut put) {
+            return Optional.of(put.schema().subject());
+        } else if (entry instanceof LogEntry.ConfigPut put) {
+            return Optional.of(put.scope());
+        }
+        return entry instanceof LogEntry.ModePut put ? Optional.of(put.scope()) : Optional.empty();
     }
 
-    /** The subjects that take most room, with their sizes. */
-    public static List<String> largest(RegistryImage image) {
-        return image
-                .all()
-                .collect(Collectors.groupingBy(SchemaVersion::subject, Collectors.summingLong(SchemaMemory::stored)))
-                .entrySet()
-                .stream()
-                .sorted(Map.Entry.<SubjectName, Long>comparingByValue().reversed())
-                .limit(5)
-                .map(subject -> subject.getKey() + " (" + (subject.getValue() >> 10) + " KiB)")
-                .toList();
+    private Holder holder(SubjectName subject) {
+        return Holder.of(HeapShare.SCHEMAS, payers.get(subject), subject.name());
     }
 
     @SuppressWarnings("ReferenceEquality") // Comparing the contents would take as long as counting them.
-    private long bytes(RegistryImage image) {
-        if (image != counted) {
-            counted = image;
-            bytes = SchemaMemory.stored(image);
+    private synchronized void count(RegistryImage image) {
+        if (image == counted) {
+            return;
         }
-        return bytes;
+        counted = image;
+        Map<SubjectName, Long> bySubject = new HashMap<>();
+        SchemaMemory.stored(image, (subject, bytes) -> bySubject.merge(subject, bytes, Long::sum));
+        payers.keySet().retainAll(bySubject.keySet());
+        Map<Holder, Long> byHolder = new HashMap<>();
+        bySubject.forEach((subject, bytes) -> byHolder.merge(holder(subject), bytes, Long::sum));
+        tally.set(byHolder);
+    }
+
+    @Override
+    public void close() {
+        tally.close();
     }
 }

@@ -1,27 +1,39 @@
 package io.ottla.registry.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.schemas.LruCache;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.Reference;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the heap that users' schemas take, stored and parsed (safety rule X1). The sizes are estimates from above. */
 public final class SchemaMemory {
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    static final long PARSED_BYTES = HeapShare.ONE_PARSED_SCHEMA.bytes();
 
-    /** For each cache of parsed schemas. */
-    public static final long CACHE_BYTES = HEAP_BYTES / 16;
-
-    static final long PARSED_BYTES = HEAP_BYTES / 4;
-    static final long STORED_BYTES = HEAP_BYTES / 8;
+    /** A character may take two bytes, and a stored schema is copied when it is saved or sent. */
+    private static final int STORED_CHAR_BYTES = 3;
 
     private static final int CHAR_BYTES = 4;
     private static final int VALUE_BYTES = 48;
     private static final int CONTAINER_BYTES = 160;
-    private static final int ENTRY_BYTES = 500;
+    private static final int ENTRY_BYTES = 1_000;
 
     private SchemaMemory() {}
+
+    /** A cache of parsed schemas that draws on the heap's account, with so many entries and this part of {@link HeapShare#SCHEMA_CACHES}. */
+    public static <K, V> LruCache<K, V> cache(int capacity, double part, ToLongBiFunction<K, V> bytes) {
+        long most = (long) (HeapShare.SCHEMA_CACHES.bytes() * part);
+        LruCache<K, V> cache = new LruCache<>(capacity, most, bytes);
+        cache.limitBy(HeapAccount.OF_PROCESS
+                .work()
+                .cache(HeapShare.SCHEMA_CACHES, most, cache, LruCache::weight, LruCache::trim)::limit);
+        return cache;
+    }
 
     /** What a schema takes when it is parsed with all that it refers to. The count ends soon after the limit. */
     public static long parsed(String text, List<NamedSchema> references) {
@@ -52,12 +64,8 @@ public final class SchemaMemory {
         }
     }
 
-    /** How much more the registry holds after these entries; what they remove does not count. */
-    static long added(RegistryImage image, List<LogEntry> entries) {
-        return entries.stream().mapToLong(entry -> added(image, entry)).sum();
-    }
-
-    private static long added(RegistryImage image, LogEntry entry) {
+    /** How much more the registry holds after this entry; what it removes does not count. */
+    static long added(RegistryImage image, LogEntry entry) {
         if (entry instanceof LogEntry.SchemaPut put) {
             return image.version(put.schema().key()).isPresent() ? 0 : stored(put.schema());
         } else if (entry instanceof LogEntry.ConfigPut put) {
@@ -71,21 +79,21 @@ public final class SchemaMemory {
         return 0;
     }
 
-    static long stored(RegistryImage image) {
-        return image.all().mapToLong(SchemaMemory::stored).sum()
-                + image.configs.entrySet().stream()
-                        .mapToLong(config -> stored(config.getKey(), config.getValue()))
-                        .sum()
-                + image.modes.keySet().stream().mapToLong(SchemaMemory::stored).sum();
+    /** What the registry holds for each subject or context. */
+    static void stored(RegistryImage image, ObjLongConsumer<SubjectName> bytes) {
+        image.all().forEach(schema -> bytes.accept(schema.subject(), stored(schema)));
+        image.configs.forEach((scope, config) -> bytes.accept(scope, stored(scope, config)));
+        image.modes.keySet().forEach(scope -> bytes.accept(scope, stored(scope)));
     }
 
     static long stored(SchemaVersion schema) {
         SchemaContent content = schema.content();
-        long bytes = stored(schema.subject()) + content.text().length();
+        long bytes = stored(schema.subject())
+                + (long) STORED_CHAR_BYTES * content.text().length();
         for (Reference reference : content.references()) {
             bytes += CONTAINER_BYTES
-                    + reference.name().length()
-                    + reference.subject().length();
+                    + (long) STORED_CHAR_BYTES
+                            * (reference.name().length() + reference.subject().length());
         }
         return bytes + stored(content.metadata()) + stored(content.ruleSet());
     }
@@ -98,7 +106,9 @@ public final class SchemaMemory {
     }
 
     private static long stored(SubjectName scope) {
-        return (long) ENTRY_BYTES + scope.context().length() + scope.name().length();
+        return ENTRY_BYTES
+                + (long) STORED_CHAR_BYTES
+                        * (scope.context().length() + scope.name().length());
     }
 
     private static long stored(@Nullable JsonNode tree) {
@@ -107,9 +117,9 @@ public final class SchemaMemory {
         }
         long bytes = tree.isContainerNode()
                 ? CONTAINER_BYTES
-                : VALUE_BYTES + tree.asText().length();
+                : VALUE_BYTES + (long) STORED_CHAR_BYTES * tree.asText().length();
         for (var field : tree.properties()) {
-            bytes += VALUE_BYTES + field.getKey().length();
+            bytes += VALUE_BYTES + (long) STORED_CHAR_BYTES * field.getKey().length();
         }
         for (JsonNode value : tree) {
             bytes += stored(value);

@@ -22,8 +22,8 @@ public final class SchemaReader {
     private static final int REFERENCES_DEPTH_LIMIT = 100;
     private static final int CACHED = 500;
 
-    private final LruCache<Key, ParsedSchema> cache = new LruCache<>(
-            CACHED, SchemaMemory.CACHE_BYTES, (key, parsed) -> SchemaMemory.parsed(key.text(), key.references()));
+    private final LruCache<Key, ParsedSchema> cache =
+            SchemaMemory.cache(CACHED, 1, (key, parsed) -> SchemaMemory.parsed(key.text(), key.references()));
 
     private record Key(SchemaType type, String text, List<NamedSchema> references, boolean strict) {}
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaType;
 import java.util.List;
@@ -13,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class SchemaMemoryTest {
     private static final String MEGABYTE = "{\"enum\": [" + "{},".repeat(333_000) + "{}]}";
 
-    private final RegistryRoom room = new RegistryRoom();
+    private final HeapAccount heap = new HeapAccount(256 << 20);
+    private final RegistryRoom room = new RegistryRoom(heap, () -> RegistryImage.EMPTY);
     private final SchemaReader reader = new SchemaReader();
 
     @Test
@@ -32,7 +35,7 @@ class SchemaMemoryTest {
     @Test
     void aFullRegistryTakesDeletionsAndSmallerSettingsAndNothingNew() {
         RegistryImage image = RegistryImage.EMPTY;
-        for (int version = 1; version <= SchemaMemory.STORED_BYTES / MEGABYTE.length() + 1; version++) {
+        for (int version = 1; version <= 70; version++) {
             image = with(image, version, MEGABYTE);
         }
         SubjectName subject = SubjectName.of("s");
@@ -68,15 +71,20 @@ class SchemaMemoryTest {
                     image = Replay.apply(image, entry);
                 }
             } catch (Refused full) {
-                assertThat(full).hasMessageContaining("your share");
+                assertThat(full).hasMessageContaining("schemas of mallory");
             }
         }
-        Decision<String> alices = new Decision<>(List.of(put(version, MEGABYTE)), "done");
+        Decision<String> alices = new Decision<>(
+                List.of(new LogEntry.SchemaPut(new SchemaVersion(
+                        SubjectName.of("s-2"), 1, version, SchemaContent.of(SchemaType.JSON, MEGABYTE), false, 0))),
+                "done");
 
         assertThat(room.require("alice", image, alices)).isSameAs(alices);
-        assertThat(room.isShort(image)).isTrue();
-        assertThat(room.isShort(RegistryImage.EMPTY)).isFalse();
-        assertThat(RegistryRoom.largest(image)).singleElement().asString().startsWith("s (");
+
+        heap.tend();
+        assertThat(heap.used(HeapShare.SCHEMAS))
+                .as("once the registry is empty")
+                .isZero();
     }
 
     private static RegistryImage with(RegistryImage image, int version, String text) {

@@ -3,13 +3,15 @@ package io.ottla.server.folders;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.node.Disks;
 import io.ottla.actors.node.HeldLogs;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.storage.LogDirectoryOptions;
-import io.ottla.storage.ProducerMemory;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
+import io.ottla.storage.producer.ProducerStates;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +26,9 @@ public final class OpenDisks implements AutoCloseable {
     private final List<Path> logDirs;
     private final Disks disks;
     private final long cleanShutdownEpoch;
-    private final ProducerMemory producers;
     private long closingEpoch = CleanShutdown.NOT_CLEAN;
 
-    private OpenDisks(List<Path> logDirs, Disks disks, long cleanShutdownEpoch, ProducerMemory producers) {
-        this.producers = producers;
+    private OpenDisks(List<Path> logDirs, Disks disks, long cleanShutdownEpoch) {
         this.logDirs = logDirs;
         this.disks = disks;
         this.cleanShutdownEpoch = cleanShutdownEpoch;
@@ -42,8 +42,10 @@ public final class OpenDisks implements AutoCloseable {
     public static OpenDisks open(FoundFolders found, BrokerSettings settings) {
         LogDirectoryOptions options = new LogDirectoryOptions(
                 OpenFiles.idlePerDirectory(found.logDirs().size()),
-                LogDirectoryOptions.DEFAULT.maxProducersPerLog(),
-                new ProducerMemory(Runtime.getRuntime().maxMemory() / 4),
+                Math.max(
+                        LogDirectoryOptions.DEFAULT.maxReplayedProducers(),
+                        HeapShare.ONE_REPLAY.count(ProducerStates.PRODUCER_BYTES, Integer.MAX_VALUE)),
+                HeapAccount.OF_PROCESS,
                 true);
         List<LogDirectory> opened = new ArrayList<>();
         List<Path> logDirs = found.logDirs();
@@ -74,16 +76,11 @@ public final class OpenDisks implements AutoCloseable {
                 .toList());
         List<Path> usable = opened.stream().map(LogDirectory::path).toList();
         disks.registered().thenRunAsync(() -> CleanShutdown.remove(usable), disks.reads());
-        return new OpenDisks(logDirs, disks, cleanEpoch, options.producerMemory());
+        return new OpenDisks(logDirs, disks, cleanEpoch);
     }
 
     public Disks disks() {
         return disks;
-    }
-
-    /** The bound on the producers of all logs. */
-    public ProducerMemory producers() {
-        return producers;
     }
 
     /** The broker epoch of the last clean shutdown. */

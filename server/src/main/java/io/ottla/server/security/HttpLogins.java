@@ -1,7 +1,8 @@
 package io.ottla.server.security;
 
 import io.ottla.keys.Identity;
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.AuthenticationMetrics;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -40,7 +41,7 @@ public final class HttpLogins implements LoginLimit {
     static final int CROWDED = 512;
 
     private static final int MAX_WAITING = 2 * CROWDED;
-    static final long MAX_WAITING_BYTES = HeapBudget.HTTP_LOGINS.bytes();
+    static final long MAX_WAITING_BYTES = HeapShare.HTTP_LOGINS.bytes();
     static final int MAX_FAILED_SIGN_INS = 16;
     private static final int SIGN_IN_FAILURE_SECONDS = 10;
     private static final int MAX_KNOWN = 10_000;
@@ -85,6 +86,7 @@ public final class HttpLogins implements LoginLimit {
         this.signInDelay = signInDelay;
         this.delay = delay;
         this.metrics = metrics;
+        HeapAccount.OF_PROCESS.work().watch(HeapShare.HTTP_LOGINS, MAX_WAITING_BYTES, waitingBytes, AtomicLong::get);
     }
 
     @Override

@@ -6,7 +6,8 @@ import akka.actor.ActorRef;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.stream.StreamTcpException;
 import akka.stream.impl.FanIn;
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.protocol.metrics.RequestMetrics;
 import java.util.ArrayDeque;
@@ -27,7 +28,7 @@ public final class NodeHandshakes implements SSLEngineProvider {
     /** The buffers of Akka's TLS actor and of the engine, and one read from the socket. */
     private static final int HANDSHAKE_BYTES = 160 << 10;
 
-    public static final int MAX_UNFINISHED = HeapBudget.NODE_HANDSHAKES.count(HANDSHAKE_BYTES, 1_024);
+    public static final int MAX_UNFINISHED = HeapShare.NODE_HANDSHAKES.count(HANDSHAKE_BYTES, 1_024);
 
     /** The number by which the TLS actor knows its input from the socket. */
     private static final int TRANSPORT_IN = 0;
@@ -52,6 +53,13 @@ public final class NodeHandshakes implements SSLEngineProvider {
         this.limit = limit;
         this.engines = engines;
         this.metrics = metrics;
+        HeapAccount.OF_PROCESS
+                .work()
+                .watch(
+                        HeapShare.NODE_HANDSHAKES,
+                        (long) limit * HANDSHAKE_BYTES,
+                        unfinished,
+                        all -> (long) all.size() * HANDSHAKE_BYTES);
     }
 
     @Override

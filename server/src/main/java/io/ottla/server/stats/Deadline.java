@@ -13,6 +13,10 @@ record Deadline(long endNanos) {
         return new Deadline(System.nanoTime() + timeout.toNanos());
     }
 
+    boolean hasPassed() {
+        return System.nanoTime() - endNanos >= 0;
+    }
+
     /** Blocks for the answer; empty if it fails or is late. An answer that is already there is returned even after the deadline. */
     <T> Optional<T> await(CompletionStage<T> answer) {
         try {

@@ -6,6 +6,7 @@ import io.ottla.coordinators.group.state.GroupListing;
 import io.ottla.coordinators.group.state.GroupPhase;
 import io.ottla.coordinators.group.state.consumer.ConsumerPhase;
 import io.ottla.coordinators.share.state.Drops;
+import io.ottla.limits.Allowance;
 import io.ottla.protocol.Broker;
 import io.ottla.server.stats.GroupQuery.Position;
 import io.ottla.web.metrics.BrokerStats.GroupCounts;
@@ -14,6 +15,7 @@ import io.ottla.web.metrics.BrokerStats.Groups;
 import io.ottla.web.metrics.BrokerStats.Jobs;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,30 +30,57 @@ import org.apache.kafka.common.TopicPartition;
 /** States, members, offsets and lag of the groups that this node coordinates. Blocks while it queries them. */
 record GroupStats(Broker broker, HighWatermarks highWatermarks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final int GROUPS_AT_ONCE = 200;
+
+    /** What a group or an offset takes on its way into a scrape. */
+    private static final int FIGURE_BYTES = 400;
+
+    private static final Comparator<GroupListing> ORDER = Comparator.comparing(
+                    (GroupListing group) -> group.state().equals(GroupPhase.EMPTY.label()))
+            .thenComparing(GroupListing::groupId);
 
     private static final Map<String, List<String>> STATES = Map.of(
             GroupListing.CONSUMER, List.of("Empty", "Assigning", "Reconciling", "Stable", "Dead"),
             GroupListing.SHARE, List.of("Empty", "Stable", "Dead"),
             GroupListing.STREAMS, List.of("Empty", "NotReady", "Assigning", "Reconciling", "Stable", "Dead"));
 
+    /** Leaves out the groups for which the time or the heap does not suffice, and those without members first. */
     Groups read() {
         Deadline deadline = Deadline.after(TIMEOUT);
         Optional<List<GroupListing>> listed = list(deadline);
-        List<GroupQuery> queries = listed.orElse(List.of()).stream()
-                .map(listing -> GroupQuery.start(broker, listing))
-                .toList();
-
+        List<GroupListing> groups =
+                listed.orElse(List.of()).stream().sorted(ORDER).toList();
         Map<String, Integer> members = new HashMap<>();
         List<Position> commits = new ArrayList<>();
-        for (GroupQuery query : queries) {
+        long taken = 0;
+        try {
+            for (int from = 0; from < groups.size(); from += GROUPS_AT_ONCE) {
+                ask(groups.subList(from, Math.min(groups.size(), from + GROUPS_AT_ONCE)), deadline, members, commits);
+                long more = (long) FIGURE_BYTES * (members.size() + commits.size()) - taken;
+                if (deadline.hasPassed() || !Allowance.LISTS.tryTake(more)) {
+                    break;
+                }
+                taken += more;
+            }
+            // Some clients commit -1 to say that they have no position, and a share group has none before its first
+            // fetch.
+            commits.removeIf(commit -> commit.offset() < 0);
+            return new Groups(listed.map(this::countByState), members, withLag(commits, deadline));
+        } finally {
+            Allowance.LISTS.giveBack(taken);
+        }
+    }
+
+    private void ask(
+            List<GroupListing> groups, Deadline deadline, Map<String, Integer> members, List<Position> commits) {
+        for (GroupQuery query : groups.stream()
+                .map(listing -> GroupQuery.start(broker, listing))
+                .toList()) {
             deadline.await(query.members())
                     .orElse(OptionalInt.empty())
                     .ifPresent(count -> members.put(query.group(), count));
             deadline.await(query.positions()).ifPresent(commits::addAll);
         }
-        // Some clients commit -1 to say that they have no position, and a share group has none before its first fetch.
-        commits.removeIf(commit -> commit.offset() < 0);
-        return new Groups(listed.map(this::countByState), members, withLag(commits, deadline));
     }
 
     Optional<GroupCounts> counts() {

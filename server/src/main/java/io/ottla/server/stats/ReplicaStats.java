@@ -11,6 +11,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.protocol.Broker;
 import io.ottla.storage.LogView;
+import io.ottla.storage.ProducerMemory;
 import io.ottla.web.metrics.BrokerStats.PartitionState;
 import io.ottla.web.metrics.BrokerStats.ReplicaLog;
 import io.ottla.web.metrics.BrokerStats.Replicas;
@@ -23,6 +24,9 @@ import org.apache.kafka.common.TopicPartition;
 
 /** Figures of the replicas on this node, from the metadata and from what the replicas publish. */
 final class ReplicaStats {
+    /** A transaction is late this long after the longest timeout, as in Kafka. */
+    private static final long LATE_AFTER_MS = 300_000;
+
     private final Broker broker;
 
     ReplicaStats(Broker broker) {
@@ -64,7 +68,21 @@ final class ReplicaStats {
                 hosted.stream().mapToLong(PartitionHandle::followerLag).max().orElse(0),
                 checks.checkedBytes(),
                 checks.holesFound(),
-                checks.holesRepaired());
+                checks.holesRepaired(),
+                hosted.stream()
+                        .flatMap(handle -> handle.producers().stream())
+                        .mapToLong(ProducerMemory::count)
+                        .sum(),
+                count(hosted, this::hasLateTransaction));
+    }
+
+    private boolean hasLateTransaction(PartitionHandle replica) {
+        long lateBeforeMs =
+                broker.clock().millis() - broker.settings().get().getInt("transaction.max.timeout.ms") - LATE_AFTER_MS;
+        return replica.leadingView() != null
+                && replica.producers()
+                        .filter(producers -> producers.oldestTransactionMs() < lateBeforeMs)
+                        .isPresent();
     }
 
     Collection<ReplicaLog> logs() {
@@ -79,7 +97,8 @@ final class ReplicaStats {
                         log.sizeInBytes(),
                         log.segmentCount(),
                         log.logStartOffset(),
-                        log.logEndOffset()));
+                        log.logEndOffset(),
+                        log.highWatermark() - log.lastStableOffset()));
             }
         }
         return result;

@@ -1,6 +1,7 @@
 package io.ottla.storage.disk;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.ottla.limits.HeapAccount;
 import java.lang.management.ManagementFactory;
 import java.lang.management.PlatformManagedObject;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,7 +26,7 @@ public final class PageCache {
     static PageCache of(PlatformManagedObject system) {
         long memory = system instanceof OperatingSystemMXBean machine
                 ? machine.getTotalMemorySize()
-                : Runtime.getRuntime().maxMemory();
+                : HeapAccount.OF_PROCESS.heapBytes();
         return new PageCache(memory / 4);
     }
 

@@ -25,6 +25,12 @@ final class OpenTransactions {
         producerByStart.remove(start);
     }
 
+    OptionalLong oldestProducer() {
+        return producerByStart.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(producerByStart.firstEntry().getValue());
+    }
+
     OptionalLong firstOpenExcept(long producerId) {
         for (Map.Entry<Long, Long> open : producerByStart.entrySet()) {
             if (open.getValue() != producerId) {

@@ -1,11 +1,10 @@
 package io.ottla.storage.producer;
 
 /** One producer's last known state in one partition. Owned by {@link ProducerStates}. */
-final class ProducerEntry {
+final class ProducerEntry extends RecentBatches {
     static final long NO_TRANSACTION = -1;
 
     final long producerId;
-    final RecentBatches recent = new RecentBatches();
     short epoch = -1;
     int coordinatorEpoch = -1;
     long lastTimestampMs = -1;
@@ -24,20 +23,20 @@ final class ProducerEntry {
     }
 
     int lastSequence() {
-        return recent.isEmpty() ? -1 : recent.lastSequence(recent.newest());
+        return isEmpty() ? -1 : lastSequence(newest());
     }
 
     /** A new epoch starts with no batches remembered. */
     void enterEpoch(short newEpoch) {
         if (newEpoch != epoch) {
-            recent.clear();
+            clear();
             epoch = newEpoch;
         }
     }
 
     void append(SequencedBatch batch) {
         enterEpoch(batch.epoch());
-        recent.add(
+        add(
                 batch.lastSequence(),
                 batch.lastOffset(),
                 (int) (batch.lastOffset() - batch.baseOffset()),
@@ -49,11 +48,21 @@ final class ProducerEntry {
     }
 
     LastOfProducer last() {
-        return new LastOfProducer(epoch, recent.isEmpty() ? -1 : recent.lastOffset(recent.newest()));
+        return new LastOfProducer(epoch, isEmpty() ? -1 : lastOffset(newest()));
     }
 
     ProducerStateSummary summary() {
         return new ProducerStateSummary(
                 producerId, epoch, lastSequence(), lastTimestampMs, coordinatorEpoch, transactionStart);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ProducerEntry entry && entry.producerId == producerId;
+    }
+
+    @Override
+    public int hashCode() {
+        return hashOf(producerId);
     }
 }

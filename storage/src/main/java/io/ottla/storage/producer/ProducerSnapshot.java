@@ -1,10 +1,8 @@
 package io.ottla.storage.producer;
 
+import io.ottla.limits.CompactTable;
 import java.nio.ByteBuffer;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -27,9 +25,8 @@ final class ProducerSnapshot {
     private ProducerSnapshot() {}
 
     static ByteBuffer write(Collection<ProducerEntry> producers) {
-        int count = producers.stream()
-                .mapToInt(entry -> Math.max(1, entry.recent.size()))
-                .sum();
+        int count =
+                producers.stream().mapToInt(entry -> Math.max(1, entry.size())).sum();
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + count * ENTRY_BYTES);
         bytes.putShort(VERSION).putInt(0).putInt(count);
         producers.forEach(entry -> writeEntries(entry, bytes));
@@ -39,7 +36,7 @@ final class ProducerSnapshot {
     }
 
     /** Empty when the content is no intact snapshot of the version known here. */
-    static Optional<List<ProducerEntry>> read(ByteBuffer bytes) {
+    static Optional<CompactTable<ProducerEntry>> read(ByteBuffer bytes) {
         if (bytes.remaining() < HEADER_BYTES || bytes.getShort(0) != VERSION || bytes.getInt(CRC_AT) != crc(bytes)) {
             return Optional.empty();
         }
@@ -48,28 +45,26 @@ final class ProducerSnapshot {
             return Optional.empty();
         }
         bytes.position(HEADER_BYTES);
-        Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
+        CompactTable<ProducerEntry> producers = new CompactTable<>();
         for (int i = 0; i < count; i++) {
             readEntry(bytes, producers);
         }
-        return Optional.of(List.copyOf(producers.values()));
+        return Optional.of(producers);
     }
 
     private static void writeEntries(ProducerEntry producer, ByteBuffer bytes) {
-        RecentBatches recent = producer.recent;
-        if (recent.isEmpty()) {
+        if (producer.isEmpty()) {
             writeEntry(producer, -1, -1, 0, producer.lastTimestampMs, bytes);
         }
-        int newest = recent.size() - 1;
-        for (int age = 0; age <= newest; age++) {
-            int slot = recent.slot(age);
+        int newest = producer.size() - 1;
+        for (int slot = 0; slot <= newest; slot++) {
             // A marker may have come after the last batch.
-            long timestampMs = age == newest ? producer.lastTimestampMs : recent.timestamp(slot);
+            long timestampMs = slot == newest ? producer.lastTimestampMs : producer.timestamp(slot);
             writeEntry(
                     producer,
-                    recent.lastSequence(slot),
-                    recent.lastOffset(slot),
-                    recent.offsetDelta(slot),
+                    producer.lastSequence(slot),
+                    producer.lastOffset(slot),
+                    producer.offsetDelta(slot),
                     timestampMs,
                     bytes);
         }
@@ -92,8 +87,13 @@ final class ProducerSnapshot {
                 .putLong(producer.transactionStart);
     }
 
-    private static void readEntry(ByteBuffer bytes, Map<Long, ProducerEntry> producers) {
-        ProducerEntry producer = producers.computeIfAbsent(bytes.getLong(), ProducerEntry::new);
+    private static void readEntry(ByteBuffer bytes, CompactTable<ProducerEntry> producers) {
+        ProducerEntry fresh = new ProducerEntry(bytes.getLong());
+        ProducerEntry producer = producers.find(fresh);
+        if (producer == null) {
+            producer = fresh;
+            producers.add(fresh);
+        }
         producer.enterEpoch(bytes.getShort());
         int lastSequence = bytes.getInt();
         long lastOffset = bytes.getLong();
@@ -102,7 +102,7 @@ final class ProducerSnapshot {
         producer.coordinatorEpoch = bytes.getInt();
         producer.transactionStart = bytes.getLong();
         if (lastOffset >= 0) {
-            producer.recent.add(lastSequence, lastOffset, offsetDelta, producer.lastTimestampMs);
+            producer.add(lastSequence, lastOffset, offsetDelta, producer.lastTimestampMs);
         }
     }
 

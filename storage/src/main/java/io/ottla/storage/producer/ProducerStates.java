@@ -1,5 +1,6 @@
 package io.ottla.storage.producer;
 
+import io.ottla.limits.CompactTable;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.append.Rejection;
 import io.ottla.storage.producer.SequenceCheck.Accepted;
@@ -8,33 +9,40 @@ import io.ottla.storage.producer.SequenceCheck.Refused;
 import io.ottla.storage.producer.SequenceCheck.Repeated;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All producers of one partition, and the transactions that hold back its last stable offset. The caller checks a batch before the write, and
  * appends it here afterwards. Pure. One thread.
  *
- * <p>Beyond {@code maxProducers}, the longest idle producer without an open transaction is forgotten, as if it had expired.
+ * <p>The state is a replay until it is told the time. A replay forgets its oldest producers beyond a number, as if they had expired.
  */
 public final class ProducerStates {
     private static final SequenceCheck ACCEPTED = new Accepted();
 
-    private final int maxProducers;
-    // In access order: the producer that has been idle longest comes first.
-    private final Map<Long, ProducerEntry> producers = new LinkedHashMap<>(16, 0.75f, true);
+    /** The most that a producer with one batch takes on the heap. */
+    public static final int PRODUCER_BYTES = 128;
+
+    private static final int BATCH_BYTES = 24;
+
+    private final int maxReplayed;
+
+    /** The producer that has been idle longest comes first. */
+    private CompactTable<ProducerEntry> producers = new CompactTable<>();
+
+    private long batches;
     private final OpenTransactions transactions = new OpenTransactions();
     private long loadedMs;
     private long nowMs;
 
-    /** Creates an empty state for at most this many producers. */
-    public ProducerStates(int maxProducers) {
-        this.maxProducers = maxProducers;
+    /** Creates an empty state, whose replay remembers at most this many producers. */
+    public ProducerStates(int maxReplayed) {
+        this.maxReplayed = maxReplayed;
     }
 
     /** Sets the wall-clock time of the appends that follow. */
@@ -53,26 +61,41 @@ public final class ProducerStates {
         return producers.size();
     }
 
+    /** About what the producers take on the heap. */
+    public long heapBytes() {
+        return (long) (PRODUCER_BYTES - BATCH_BYTES) * size() + BATCH_BYTES * batches;
+    }
+
+    /** When the producer of the oldest open transaction wrote last, wall clock; {@link Long#MAX_VALUE} if none is open. */
+    public long oldestTransactionMs() {
+        OptionalLong producerId = transactions.oldestProducer();
+        ProducerEntry entry = producerId.isEmpty() ? null : find(producerId.getAsLong());
+        if (entry == null) {
+            return Long.MAX_VALUE;
+        }
+        return entry.seenMs == 0 ? Math.min(entry.lastTimestampMs, loadedMs) : entry.seenMs;
+    }
+
     /** Whether the producer has state here. */
     public boolean knows(long producerId) {
-        return producers.containsKey(producerId);
+        return find(producerId) != null;
     }
 
     /** Whether a leader may append this batch. Only a client's sequence numbers are checked. */
     public SequenceCheck check(SequencedBatch batch, AppendOrigin origin) {
-        ProducerEntry entry = producers.get(batch.producerId());
+        ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
             return origin == AppendOrigin.TRANSACTION_2_CLIENT && batch.firstSequence() != 0
                     ? refusedFirst(batch)
                     : ACCEPTED;
         }
         if (origin.isClient() && batch.epoch() == entry.epoch) {
-            OptionalInt same = entry.recent.find(batch.firstSequence(), batch.lastSequence());
+            OptionalInt same = entry.find(batch.firstSequence(), batch.lastSequence());
             if (same.isPresent()) {
-                return duplicate(entry.recent, same.getAsInt());
+                return duplicate(entry, same.getAsInt());
             }
-            if (entry.recent.storedEarlier(batch.firstSequence(), batch.lastSequence())) {
-                return new Repeated(entry.recent.startOffset());
+            if (entry.storedEarlier(batch.firstSequence(), batch.lastSequence())) {
+                return new Repeated(entry.startOffset());
             }
         }
         if (batch.epoch() < entry.epoch) {
@@ -102,7 +125,7 @@ public final class ProducerStates {
 
     /** Whether a leader may append this marker. A repeated marker without an open transaction is harmless, and is accepted. */
     public SequenceCheck check(TransactionMarker marker, AppendOrigin origin) {
-        ProducerEntry entry = producers.get(marker.producerId());
+        ProducerEntry entry = find(marker.producerId());
         if (entry == null) {
             return ACCEPTED;
         }
@@ -123,7 +146,9 @@ public final class ProducerStates {
     public void append(SequencedBatch batch) {
         ProducerEntry entry = entry(batch.producerId());
         boolean opens = batch.transactional() && !entry.inTransaction();
+        batches -= entry.size();
         entry.append(batch);
+        batches += entry.size();
         if (opens) {
             transactions.opened(batch.producerId(), batch.baseOffset());
         }
@@ -131,7 +156,7 @@ public final class ProducerStates {
 
     /** What appending this marker will add to the index of aborted transactions. */
     public Optional<AbortedTransaction> abortedBy(TransactionMarker marker) {
-        ProducerEntry entry = producers.get(marker.producerId());
+        ProducerEntry entry = find(marker.producerId());
         if (marker.committed() || entry == null || !entry.inTransaction()) {
             return Optional.empty();
         }
@@ -147,7 +172,9 @@ public final class ProducerStates {
             transactions.ended(entry.transactionStart, marker.offset());
             entry.transactionStart = ProducerEntry.NO_TRANSACTION;
         }
+        batches -= entry.size();
         entry.enterEpoch(marker.producerEpoch());
+        batches += entry.size();
         entry.coordinatorEpoch = marker.coordinatorEpoch();
         entry.lastTimestampMs = marker.timestampMs();
     }
@@ -166,32 +193,31 @@ public final class ProducerStates {
 
     /** Forgets idle producers without an open transaction. A recent append keeps a producer even if its timestamps are old. */
     public void expire(long nowMs, long expirationMs) {
-        producers
-                .values()
-                .removeIf(entry -> !entry.inTransaction()
-                        && nowMs - Math.max(entry.lastTimestampMs, entry.seenMs) >= expirationMs);
+        producers.removeWhile(
+                entry -> nowMs - entry.seenMs >= expirationMs,
+                entry -> nowMs - entry.lastTimestampMs >= expirationMs && release(entry));
     }
 
     /** Whether a producer has an open transaction that it began in this epoch. */
     public boolean inTransaction(long producerId, short epoch) {
-        ProducerEntry entry = producers.get(producerId);
+        ProducerEntry entry = find(producerId);
         return entry != null && entry.inTransaction() && entry.epoch == epoch;
     }
 
     /** Whether no producer is known. */
     public boolean isEmpty() {
-        return producers.isEmpty();
+        return size() == 0;
     }
 
     /** All producers. */
     public List<ProducerStateSummary> summaries() {
-        return producers.values().stream().map(ProducerEntry::summary).toList();
+        return producers.all().stream().map(ProducerEntry::summary).toList();
     }
 
     /** The first offset of each open transaction, by producer. */
     public Map<Long, Long> openTransactions() {
         Map<Long, Long> open = new HashMap<>();
-        producers.values().stream()
+        producers.all().stream()
                 .filter(ProducerEntry::inTransaction)
                 .forEach(entry -> open.put(entry.producerId, entry.transactionStart));
         return open;
@@ -200,39 +226,46 @@ public final class ProducerStates {
     /** The last entry of each producer, by producer id. Compaction must keep those batches. */
     public Map<Long, LastOfProducer> last() {
         Map<Long, LastOfProducer> last = new HashMap<>();
-        producers.values().forEach(entry -> last.put(entry.producerId, entry.last()));
+        producers.all().forEach(entry -> last.put(entry.producerId, entry.last()));
         return last;
     }
 
     /** All producers in the format of Kafka's snapshot files. */
     public ByteBuffer snapshot() {
-        return ProducerSnapshot.write(producers.values());
+        return ProducerSnapshot.write(producers.all());
     }
 
-    /** Loads the content of a snapshot file. Returns false, and changes nothing, if it is damaged. */
+    /** Loads a snapshot file into an empty state. Returns false, and changes nothing, if the file is damaged. */
     public boolean restore(ByteBuffer snapshot) {
-        Optional<List<ProducerEntry>> entries = ProducerSnapshot.read(snapshot);
+        Optional<CompactTable<ProducerEntry>> entries = ProducerSnapshot.read(snapshot);
         entries.ifPresent(this::restore);
         return entries.isPresent();
     }
 
-    private void restore(List<ProducerEntry> entries) {
-        for (ProducerEntry entry : entries) {
-            producers.put(entry.producerId, entry);
+    private void restore(CompactTable<ProducerEntry> entries) {
+        producers = entries;
+        for (ProducerEntry entry : entries.all()) {
+            batches += entry.size();
             if (entry.inTransaction()) {
                 transactions.opened(entry.producerId, entry.transactionStart);
             }
         }
     }
 
+    private @Nullable ProducerEntry find(long producerId) {
+        return producers.find(new ProducerEntry(producerId));
+    }
+
     private ProducerEntry entry(long producerId) {
-        ProducerEntry entry = producers.get(producerId);
+        ProducerEntry entry = find(producerId);
         if (entry == null) {
-            if (producers.size() >= maxProducers) {
+            if (nowMs == 0 && producers.size() >= maxReplayed) {
                 forgetOldest();
             }
             entry = new ProducerEntry(producerId);
-            producers.put(producerId, entry);
+            producers.add(entry);
+        } else {
+            producers.moveToEnd(entry);
         }
         entry.seenMs = nowMs;
         return entry;
@@ -240,26 +273,23 @@ public final class ProducerStates {
 
     /** Forgets the longest idle producer without an open transaction. Returns false if there is none. */
     public boolean forgetOldest() {
-        for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
-            if (!oldestFirst.next().inTransaction()) {
-                oldestFirst.remove();
-                return true;
-            }
-        }
-        return false;
+        int before = size();
+        producers.removeWhile(entry -> size() == before, this::release);
+        return size() < before;
     }
 
-    /** Forgets idle producers outside transactions. Uses the append time where known, as a busy producer may write old timestamps. */
+    /**
+     * Forgets the producers outside transactions that have not written for so long. A record's timestamp proves no silence, so a
+     * producer that was loaded from disk counts from then.
+     */
     public void forgetSilent(long silenceMs) {
-        for (Iterator<ProducerEntry> oldestFirst = producers.values().iterator(); oldestFirst.hasNext(); ) {
-            ProducerEntry entry = oldestFirst.next();
-            if (nowMs - (entry.seenMs == 0 ? Math.min(entry.lastTimestampMs, loadedMs) : entry.seenMs) < silenceMs) {
-                return;
-            }
-            if (!entry.inTransaction()) {
-                oldestFirst.remove();
-            }
-        }
+        producers.removeWhile(entry -> nowMs - Math.max(entry.seenMs, loadedMs) >= silenceMs, this::release);
+    }
+
+    /** Uncounts a producer that is about to be forgotten. Returns false for one in a transaction, which must stay. */
+    private boolean release(ProducerEntry entry) {
+        batches -= entry.inTransaction() ? 0 : entry.size();
+        return !entry.inTransaction();
     }
 
     /** The producer's first batch has failed and will be retried. Accepting this later batch would make that retry out of order. */

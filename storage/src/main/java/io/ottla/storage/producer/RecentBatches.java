@@ -1,66 +1,63 @@
 package io.ottla.storage.producer;
 
+import io.ottla.limits.CompactTable;
+import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
  * The last five batches of one producer epoch, their append results, and the start of the gapless sequence range that
  * they end. That range matters after a failover: a producer may retry a batch that is older than the last five.
+ * It is the base of {@link ProducerEntry}, which spares an object for each producer.
  */
-final class RecentBatches {
+abstract class RecentBatches extends CompactTable.Row {
     static final int CAPACITY = 5;
 
     /** Sequence numbers wrap at 2^31. Further back than this, an old number cannot be distinguished from a future one. */
     private static final long LONGEST_ROW = 1L << 30;
 
-    private final int[] lastSequences = new int[CAPACITY];
-    private final long[] lastOffsets = new long[CAPACITY];
-    private final int[] offsetDeltas = new int[CAPACITY];
-    private final long[] timestamps = new long[CAPACITY];
-    private int oldest;
-    private int count;
+    /** A batch has three numbers: its last sequence number with its offset delta, its last offset, and its timestamp. */
+    private static final int WIDTH = 3;
+
+    private static final long[] NONE = {};
+
+    /** The oldest batch comes first. The array grows with the batches, because most producers of a large fleet write only a few. */
+    private long[] batches = NONE;
 
     /** The length of the gapless sequence range that ends at the newest record. */
-    private long row;
+    private int row;
 
     void clear() {
-        oldest = 0;
-        count = 0;
+        batches = NONE;
         row = 0;
     }
 
     boolean isEmpty() {
-        return count == 0;
+        return batches.length == 0;
     }
 
+    /** How many batches it has. Their slots count from 0, which is the oldest. */
     int size() {
-        return count;
-    }
-
-    /** The slot of a batch by its age: 0 is the oldest. */
-    int slot(int age) {
-        return (oldest + age) % CAPACITY;
+        return batches.length / WIDTH;
     }
 
     void add(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
-        boolean goesOn = count > 0 && behind(firstSequence(lastSequence, offsetDelta), lastSequences[newest()]) == 1;
-        row = Math.min(LONGEST_ROW, (goesOn ? row : 0) + offsetDelta + 1);
-        int slot = (oldest + count) % CAPACITY;
-        if (count == CAPACITY) {
-            oldest = (oldest + 1) % CAPACITY;
+        boolean goesOn = !isEmpty() && behind(firstSequence(lastSequence, offsetDelta), lastSequence(newest())) == 1;
+        row = (int) Math.min(LONGEST_ROW, (goesOn ? row : 0L) + offsetDelta + 1);
+        if (size() == CAPACITY) {
+            System.arraycopy(batches, WIDTH, batches, 0, batches.length - WIDTH);
         } else {
-            count++;
+            batches = Arrays.copyOf(batches, batches.length + WIDTH);
         }
-        lastSequences[slot] = lastSequence;
-        lastOffsets[slot] = lastOffset;
-        offsetDeltas[slot] = offsetDelta;
-        timestamps[slot] = timestamp;
+        int at = batches.length - WIDTH;
+        batches[at] = ((long) lastSequence << Integer.SIZE) | Integer.toUnsignedLong(offsetDelta);
+        batches[at + 1] = lastOffset;
+        batches[at + 2] = timestamp;
     }
 
     /** The slot of the batch with just these sequence numbers. */
     OptionalInt find(int firstSequence, int lastSequence) {
-        for (int i = 0; i < count; i++) {
-            int slot = slot(i);
-            if (lastSequences[slot] == lastSequence && firstSequence(slot) == firstSequence) {
+        for (int slot = 0; slot < size(); slot++) {
+            if (lastSequence(slot) == lastSequence && firstSequence(slot) == firstSequence) {
                 return OptionalInt.of(slot);
             }
         }
@@ -72,45 +69,44 @@ final class RecentBatches {
      * every number in the gapless range is in the log.
      */
     boolean storedEarlier(int firstSequence, int lastSequence) {
-        if (count == 0 || lastSequences[newest()] < 0) {
+        if (isEmpty() || lastSequence(newest()) < 0) {
             return false;
         }
-        int newest = lastSequences[newest()];
-        int backToOldest = behind(newest, firstSequence(slot(0)));
+        int newest = lastSequence(newest());
+        int backToOldest = behind(newest, firstSequence(0));
         return behind(newest, lastSequence) > backToOldest && behind(newest, firstSequence) < row;
     }
 
     /** The base offset of the oldest remembered batch. */
     long startOffset() {
-        int slot = slot(0);
-        return lastOffsets[slot] - offsetDeltas[slot];
+        return lastOffset(0) - offsetDelta(0);
     }
 
     int newest() {
-        if (count == 0) {
+        if (isEmpty()) {
             throw new IllegalStateException("no batch is remembered");
         }
-        return slot(count - 1);
+        return size() - 1;
     }
 
     int lastSequence(int slot) {
-        return lastSequences[slot];
+        return (int) (batches[slot * WIDTH] >> Integer.SIZE);
     }
 
     long lastOffset(int slot) {
-        return lastOffsets[slot];
+        return batches[slot * WIDTH + 1];
     }
 
     int offsetDelta(int slot) {
-        return offsetDeltas[slot];
+        return (int) batches[slot * WIDTH];
     }
 
     long timestamp(int slot) {
-        return timestamps[slot];
+        return batches[slot * WIDTH + 2];
     }
 
     private int firstSequence(int slot) {
-        return firstSequence(lastSequences[slot], offsetDeltas[slot]);
+        return firstSequence(lastSequence(slot), offsetDelta(slot));
     }
 
     private static int firstSequence(int lastSequence, int offsetDelta) {

@@ -115,7 +115,7 @@ class ProducerStatesTest {
 
     @Test
     void thereIsNoNewestOfNoBatches() {
-        assertThatThrownBy(new RecentBatches()::newest).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(new ProducerEntry(1)::newest).isInstanceOf(IllegalStateException.class);
     }
 
     private static ByteBuffer withCount(ByteBuffer snapshot, int count) {

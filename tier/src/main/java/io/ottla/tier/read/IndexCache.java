@@ -1,5 +1,8 @@
 package io.ottla.tier.read;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
 import java.util.HashSet;
@@ -21,6 +24,7 @@ public final class IndexCache {
     private static final int MAX_TIMELINES = 10_000;
 
     private final LongSupplier maxBytes;
+    private final WorkMeters.Meter<?> meter;
 
     /** Of the manifest that was added last, by partition folder. They outlast their manifests. */
     private final Map<String, Timeline> timelines = new LinkedHashMap<>();
@@ -32,9 +36,22 @@ public final class IndexCache {
 
     private record Cached(Record value, long bytes, long usedMs) {}
 
-    /** A cache within a bound that may change. */
+    /** A cache within a bound that may change, and within what the heap's account allows. */
     public IndexCache(LongSupplier maxBytes) {
         this.maxBytes = maxBytes;
+        this.meter = HeapAccount.OF_PROCESS
+                .work()
+                .cache(
+                        HeapShare.TIER_INDEXES,
+                        HeapShare.TIER_INDEXES.bytes(),
+                        this,
+                        cache -> cache.bytes,
+                        IndexCache::trim);
+    }
+
+    private synchronized void trim() {
+        long most = Math.min(maxBytes.getAsLong(), meter.limit());
+        dropOldest(oldest -> bytes > most);
     }
 
     synchronized <T> Optional<T> find(String key, Class<T> type) {
@@ -49,7 +66,7 @@ public final class IndexCache {
         Cached added = new Cached(value, HEAP_FACTOR * storedBytes + key.length(), nowMs);
         Cached replaced = objects.put(key, added);
         bytes += added.bytes() - (replaced == null ? 0 : replaced.bytes());
-        dropOldest(oldest -> bytes > maxBytes.getAsLong());
+        trim();
         if (value instanceof Manifest manifest) {
             String folder = Keys.partitionOf(key);
             orphans.remove(folder);

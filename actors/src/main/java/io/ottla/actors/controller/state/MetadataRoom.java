@@ -2,77 +2,125 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapBytes;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
+import io.ottla.limits.LimitRefusals;
+import io.ottla.limits.Tally;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the metadata that users create (safety rule X2). A node whose heap cannot hold the metadata does not start, and then the excess
- * cannot be deleted.
- *
- * @param heapBytes the heap size of the controller's node; every broker is assumed to have the same
+ * Charges a node's replicas and the metadata to the heap's account, and refuses what does not fit (safety rule X2). The controller goes by
+ * its own node's account, as if that node had a broker's average of replicas. Thread-safe.
  */
-public record MetadataRoom(long heapBytes) {
+public final class MetadataRoom {
     /** No bound. */
-    public static final MetadataRoom UNLIMITED = new MetadataRoom(Long.MAX_VALUE);
+    public static final MetadataRoom UNLIMITED = new MetadataRoom(new HeapAccount(Long.MAX_VALUE / 2).tally(), -1);
 
-    /** The heap that is counted for each replica. One with records takes about 8 KiB, and all replicas together get a third of the heap. */
-    private static final int REPLICA_BYTES = 24 << 10;
+    private static final long REPLICA_BYTES = 8_500;
+    private static final long PARTITION_BYTES = 500;
 
-    private static final int SETTINGS_DIVISOR = 64;
-    private static final int SETTING_BYTES = 100;
+    /** The bytes of a replica cover the settings of its topic up to this size each. */
+    private static final int SETTING_BYTES = 150;
 
-    /** Refuses new partitions with these replicas if the brokers would have too many. The coordinators' topics always fit. */
-    void requireReplicas(MetadataImage image, String topic, List<List<Integer>> placed) {
-        long replicas = placed.stream().mapToLong(List::size).sum()
-                + image.topics().all().stream()
-                        .mapToLong(known -> (long) known.partitions().size()
-                                * known.partitions().get(0).replicas().size())
-                        .sum();
-        long most = heapBytes / REPLICA_BYTES;
-        if (replicas / Math.max(1, image.brokers().size()) > most && !Topic.isInternal(topic)) {
-            throw new CommandRejectedException(
-                    Errors.POLICY_VIOLATION,
-                    "The brokers would have more than " + most
-                            + " replicas each, which is all that the heap serves. Delete topics, add brokers, or raise the heap in OTTLA_HEAP_OPTS.");
-        }
+    /** A snapshot of the metadata copies a setting several times, and so does each transfer to another node. */
+    private static final int SETTING_COPIES = 16;
+
+    private final Tally tally;
+    private final int nodeId;
+    private @Nullable MetadataImage counted;
+
+    /** The room of this node. */
+    public MetadataRoom(Tally tally, int nodeId) {
+        this.tally = tally;
+        this.nodeId = nodeId;
     }
 
-    /**
-     * Refuses settings that grow, if the settings of all groups or of all topics would then exceed their share of the heap. Groups need
-     * this bound because a group need not exist to have settings.
-     */
-    void requireSettings(MetadataImage image, ConfigResource resource, Map<String, String> wanted) {
-        long bytes = bytes(resource, wanted) - bytes(resource, image.config(resource));
-        if (bytes <= 0) {
+    /** Charges what this metadata takes on the node. */
+    @SuppressWarnings("ReferenceEquality") // Comparing the contents would take as long as counting them.
+    public synchronized void count(MetadataImage image) {
+        if (image == counted) {
             return;
         }
-        for (var known : image.configs().entrySet()) {
-            bytes += known.getKey().type() == resource.type() ? bytes(known.getKey(), known.getValue()) : 0;
+        counted = image;
+        Map<Holder, Long> bytes = new HashMap<>();
+        for (TopicImage topic : image.topics().all()) {
+            long ofTopic = 0;
+            for (PartitionImage partition : topic.partitions()) {
+                ofTopic += PARTITION_BYTES + (partition.replicas().contains(nodeId) ? REPLICA_BYTES : 0);
+            }
+            bytes.merge(holder(HeapShare.PARTITIONS, topic.name()), ofTopic, Long::sum);
         }
-        if (bytes > heapBytes / SETTINGS_DIVISOR) {
-            throw new CommandRejectedException(
-                    Errors.POLICY_VIOLATION,
-                    (resource.type() == ConfigResource.Type.GROUP
-                                    ? "The settings of groups"
-                                    : "The long settings of topics")
-                            + " fill their share of the heap. Delete unused ones, or raise the heap in OTTLA_HEAP_OPTS.");
+        image.configs()
+                .forEach((resource, settings) ->
+                        bytes.merge(holder(HeapShare.SETTINGS, resource.name()), bytes(resource, settings), Long::sum));
+        tally.set(bytes);
+    }
+
+    /** Refuses new partitions with these replicas if the heap has no room for them. The coordinators' topics always fit. */
+    void requireReplicas(MetadataImage image, String topic, List<List<Integer>> placed) {
+        int brokers = Math.max(1, image.brokers().size());
+        long present = image.topics().all().stream()
+                .mapToLong(known -> known.partitions().size()
+                        * averageBytes(known.partitions().get(0).replicas(), brokers))
+                .sum();
+        long more = placed.stream()
+                .mapToLong(replicas -> averageBytes(replicas, brokers))
+                .sum();
+        if (!Topic.isInternal(topic)) {
+            require(image, holder(HeapShare.PARTITIONS, topic), present, more);
         }
     }
 
-    /** The heap that these settings count for. The number of topics is bounded by their replicas, so only a topic's long values count. */
+    private static long averageBytes(List<Integer> replicas, int brokers) {
+        return PARTITION_BYTES + REPLICA_BYTES * replicas.size() / brokers;
+    }
+
+    /** Refuses settings that grow if the heap has no room for them. A group need not exist to have settings. */
+    void requireSettings(MetadataImage image, ConfigResource resource, Map<String, String> wanted) {
+        long more = bytes(resource, wanted) - bytes(resource, image.config(resource));
+        if (more > 0) {
+            long present = image.configs().entrySet().stream()
+                    .mapToLong(known -> bytes(known.getKey(), known.getValue()))
+                    .sum();
+            require(image, holder(HeapShare.SETTINGS, resource.name()), present, more);
+        }
+    }
+
+    /** The account may lack a part of what is {@code present}, because the controller decides before the node applies. */
+    private synchronized void require(MetadataImage image, Holder holder, long present, long more) {
+        HeapAccount heap = tally.account();
+        if (heap.hasRoom(more + Math.max(0, present - heap.used(holder.share())))) {
+            return;
+        }
+        count(image);
+        if (!heap.admits(holder, more + Math.max(0, present - heap.used(holder.share())))) {
+            LimitRefusals.METADATA_MEMORY.add();
+            throw new CommandRejectedException(Errors.POLICY_VIOLATION, HeapAccount.refusal(holder));
+        }
+    }
+
+    private static Holder holder(HeapShare share, String name) {
+        return Holder.of(share, null, name);
+    }
+
     private static long bytes(ConfigResource resource, Map<String, String> settings) {
         long ofLongValues = settings.values().stream()
-                .mapToLong(value -> Math.max(0, value.length() - SETTING_BYTES))
+                .mapToLong(value -> Math.max(0, HeapBytes.of(value) - SETTING_BYTES))
                 .sum();
-        return switch (resource.type()) {
-            case GROUP ->
-                ofLongValues
-                        + (long) settings.size()
-                                * (SETTING_BYTES + resource.name().length());
-            case TOPIC -> ofLongValues;
-            default -> 0;
-        };
+        return SETTING_COPIES
+                * switch (resource.type()) {
+                    case GROUP -> ofLongValues + settings.size() * (SETTING_BYTES + HeapBytes.of(resource.name()));
+                    case TOPIC -> ofLongValues;
+                    default -> 0;
+                };
     }
 }

@@ -34,7 +34,7 @@ public enum WarningKind {
     STALLED_QUEUE,
     /** A streams group with members gets no tasks, because its topics are missing or do not fit. */
     UNREADY_STREAMS_GROUP,
-    /** Groups or idempotent producers nearly fill their share of the heap. */
+    /** The heap is nearly short, or would be after a failover. */
     MEMORY,
     /** The store of tiered topics cannot be used, or a partition cannot copy to it, read from it or rebuild from it. */
     TIERED_STORAGE,

@@ -9,9 +9,11 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.Holder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,61 +22,61 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 class MetadataRoomTest {
-    private static final MetadataRoom ROOM = new MetadataRoom(12 << 20);
+    private final HeapAccount heap = new HeapAccount(256 << 20);
+    private final MetadataRoom room = new MetadataRoom(heap.tally(), 1);
+    private final TopicDecisions topics = new TopicDecisions(
+            new ControllerDefaults(1, 1, 100_000, PartitionRules.DEFAULT, UpkeepSettings.DEFAULT, room), new Random(1));
 
     @Test
-    void brokersGetNoMoreReplicasThanTheHeapServes() {
-        TopicDecisions topics = new TopicDecisions(
-                new ControllerDefaults(1, 1, 10_000, PartitionRules.DEFAULT, UpkeepSettings.DEFAULT, ROOM),
-                new Random(1));
-        MetadataImage image = Clusters.with(Clusters.of(2), "orders", 2, List.of(List.of(1, 2)));
+    void oneTeamFillsTheHeapWithPartitionsBeforeTheNodeHasCountedThemAndAnotherStillGetsSome() {
+        MetadataImage image = Clusters.of(2);
+        int created = 0;
+        for (; topics.create(image, topic("alice-" + created)).answer().error() == Errors.NONE; created++) {
+            image = MetadataReplay.replay(
+                    image, topics.create(image, topic("alice-" + created)).events());
+        }
 
-        assertThat(topics.grow(image, new MorePartitions("orders", 512, List.of()))
+        assertThat(created).isEqualTo(10);
+        assertThat(topics.grow(image, new MorePartitions("alice-0", 6_000, List.of()))
+                        .answer()
+                        .message())
+                .contains("heap is short", "partitions of alice*", "OTTLA_HEAP_OPTS");
+        assertThat(topics.create(image, new NewTopic("bob", 500, (short) 1, Map.of(), Map.of()))
                         .answer()
                         .error())
                 .isEqualTo(Errors.NONE);
-        assertThat(topics.grow(image, new MorePartitions("orders", 513, List.of()))
-                        .answer()
-                        .message())
-                .contains("more than 512 replicas each");
-        assertThat(topics.create(image, topic("wide")).answer().error()).isEqualTo(Errors.POLICY_VIOLATION);
         assertThat(topics.create(image, topic("__consumer_offsets")).answer().error())
+                .isEqualTo(Errors.NONE);
+        assertThat(topics.create(Clusters.of(2), topic("alice-again")).answer().error())
+                .as("after a deletion")
                 .isEqualTo(Errors.NONE);
     }
 
     @Test
-    void groupsGetSettingsUntilTheyFillTheirShareAndMayThenChangeThem() {
-        ConfigDecisions configs = new ConfigDecisions(PartitionRules.DEFAULT, ROOM);
+    void groupsGetSettingsUntilTheHeapIsShortAndMayThenChangeThem() {
+        ConfigDecisions configs = new ConfigDecisions(PartitionRules.DEFAULT, room);
         MetadataImage image = Clusters.of(1);
-        for (int group = 10; group < 29; group++) {
+        int group = 1_000;
+        for (; configs.alter(image, setting(group, "50000")).answer().error() == Errors.NONE; group++) {
             image = MetadataReplay.replay(
                     image, configs.alter(image, setting(group, "50000")).events());
         }
 
-        assertThat(image.configs()).hasSize(19);
-        assertThat(configs.alter(image, setting(29, "50000")).answer().error()).isEqualTo(Errors.POLICY_VIOLATION);
-        assertThat(configs.alter(image, setting(10, "60000")).events()).hasSize(1);
+        assertThat(image.configs()).hasSizeBetween(400, 500);
+        assertThat(configs.alter(image, setting(group, "50000")).answer().error())
+                .isEqualTo(Errors.POLICY_VIOLATION);
+        assertThat(configs.alter(image, setting(1_000, "60000")).events()).hasSize(1);
     }
 
     @Test
-    void longValuesCountForGroupsAndForTopics() {
-        Map<String, String> tags = Map.of("streams.rack.aware.assignment.tags", "t".repeat(30_000));
-        for (ConfigResource.Type type : List.of(ConfigResource.Type.GROUP, ConfigResource.Type.TOPIC)) {
-            MetadataImage image = Clusters.of(1);
-            for (int number = 0; number < 6; number++) {
-                ConfigResource resource = new ConfigResource(type, "n" + number);
-                ROOM.requireSettings(image, resource, tags);
-                image = MetadataReplay.replay(
-                        image,
-                        new MetadataEvent.ConfigChanged(
-                                resource, "long", tags.values().stream().findAny()));
-            }
-            MetadataImage full = image;
+    void ofATopicOnlyLongValuesCount() {
+        heap.add(new Holder(HeapShare.GROUPS, "others"), heap.heapBytes());
+        MetadataImage image = Clusters.of(1);
+        ConfigResource topic = ConfigResource.topic("orders");
 
-            assertThatThrownBy(() -> ROOM.requireSettings(full, new ConfigResource(type, "another"), tags))
-                    .isInstanceOf(CommandRejectedException.class);
-            ROOM.requireSettings(full, new ConfigResource(type, "short"), Map.of("retention.ms", "1000"));
-        }
+        room.requireSettings(image, topic, Map.of("retention.ms", "1000"));
+        assertThatThrownBy(() -> room.requireSettings(image, topic, Map.of("tags", "t".repeat(1_000))))
+                .isInstanceOf(CommandRejectedException.class);
     }
 
     private static NewTopic topic(String name) {

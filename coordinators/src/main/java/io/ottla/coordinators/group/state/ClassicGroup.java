@@ -1,5 +1,6 @@
 package io.ottla.coordinators.group.state;
 
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.HashSet;
@@ -315,6 +316,29 @@ final class ClassicGroup implements GroupMembership {
                 stored.sessionTimeoutMs(),
                 stored.rebalanceTimeoutMs() < 0 ? stored.sessionTimeoutMs() : stored.rebalanceTimeoutMs(),
                 List.of(new JoinProtocol(protocolName.orElse(""), stored.subscription())));
+    }
+
+    /** Adds the record that restores the group, and returns true, if it waits for nothing. */
+    boolean rest(List<CoordinatorRecord> records) {
+        if (hasMembers() || !members.pending.isEmpty() || (phase != GroupPhase.EMPTY && phase != GroupPhase.DEAD)) {
+            return false;
+        }
+        if (stored) {
+            records.add(new GroupRecord.GenerationStored(
+                    groupId,
+                    new StoredGroup(
+                            protocolType(),
+                            generationId,
+                            Optional.empty(),
+                            Optional.empty(),
+                            stateTimestampMs,
+                            List.of())));
+        }
+        return true;
+    }
+
+    int subscribedTopicCount() {
+        return subscribedTopics.map(Set::size).orElse(0);
     }
 
     /** The log says that the group is no more. */

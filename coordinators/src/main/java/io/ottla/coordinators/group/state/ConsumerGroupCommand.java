@@ -43,5 +43,10 @@ public sealed interface ConsumerGroupCommand extends GroupCommand {
         public Outcome decideIn(Group group, Moment now) {
             return group.describeConsumers(this);
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 }

@@ -10,15 +10,16 @@ import io.ottla.coordinators.runtime.state.Answer;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
+import io.ottla.limits.HeapBytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.utils.Bytes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One group: its members and its committed offsets. Decides commands, and changes what is durable only by {@link #replay replaying}
@@ -30,8 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class Group implements Entity {
     private static final String DEAD = GroupPhase.DEAD.label();
     private static final String EMPTY = GroupPhase.EMPTY.label();
-    private static final int MEMBER_BYTES = 500;
-    private static final int PROTOCOL_BYTES = 100;
+
+    /** An {@link IdleGroup} with its listing and an empty table of offsets. */
+    private static final int IDLE_BYTES = 256;
+
+    private static final int RECORD_BYTES = 96;
 
     private final String id;
     private final ConsumerContext context;
@@ -42,9 +46,8 @@ public final class Group implements Entity {
     private final Migration migration;
     private final MixedMembers mixed;
     private final SeparateMemberships separate;
-    private final GroupOffsets offsets = new GroupOffsets();
     private final MemberSizes sizes = new MemberSizes();
-    private final OffsetRequests offsetRequests;
+    private GroupOffsets offsets = new GroupOffsets();
 
     /** A group that nobody knows yet. */
     public Group(String id, GroupLimits limits, ConsumerContext context, SeparateContexts others) {
@@ -57,7 +60,10 @@ public final class Group implements Entity {
         this.migration = new Migration(id, classic, context);
         this.consumerProtocol = new ConsumerProtocol(consumers, context, migration);
         this.mixed = new MixedMembers(consumers, consumerProtocol, context, limits, migration);
-        this.offsetRequests = new OffsetRequests(id, limits, offsets, context.topics());
+    }
+
+    private OffsetRequests offsetRequests() {
+        return new OffsetRequests(id, classic.limits, offsets, context.topics());
     }
 
     @Override
@@ -123,17 +129,40 @@ public final class Group implements Entity {
     }
 
     @Override
+    public Optional<IdleEntity> idle() {
+        List<CoordinatorRecord> records = new ArrayList<>();
+        if (offsets.hasPending() || !classic.rest(records) || !consumers.rest(records) || !separate.rest(records)) {
+            return Optional.empty();
+        }
+        if (isVacant()) {
+            // Records without a group are the beginning of one that a replay has not finished.
+            return records.isEmpty() ? Optional.of(IdleEntity.NOTHING) : Optional.empty();
+        }
+        long bytes = IDLE_BYTES
+                + HeapBytes.of(classic.protocolType())
+                + (long) RECORD_BYTES * records.size()
+                + sizes.bytes()
+                + offsets.heapBytes();
+        long occupiedMs = separate.stored() instanceof StreamsMembership streams ? streams.occupiedMs : 0;
+        return Optional.of(new IdleGroup(listing(), List.copyOf(records), offsets, occupiedMs, bytes));
+    }
+
+    private void restore(IdleGroup idle) {
+        offsets = idle.offsets();
+        idle.records().forEach(this::replay);
+        settlePhase();
+        if (separate.stored() instanceof StreamsMembership streams) {
+            streams.occupiedMs = idle.occupiedMs();
+        }
+    }
+
+    @Override
     public long heapBytes() {
-        long bytes = Entity.super.heapBytes() + offsets.heapBytes() + sizes.bytes() + (long) MEMBER_BYTES * size();
-        for (Member member : classic.members.all()) {
-            bytes += names(member.id, member.clientId, member.instanceId)
-                    + bytes(member.protocols)
-                    + length(member.assignment);
-        }
-        for (String pendingId : classic.members.pending.keySet()) {
-            bytes += MEMBER_BYTES + pendingId.length();
-        }
-        return bytes;
+        return Entity.super.heapBytes()
+                + offsets.heapBytes()
+                + sizes.bytes()
+                + MemberSizes.MEMBER_BYTES * size()
+                + MemberSizes.of(classic);
     }
 
     @Override
@@ -141,19 +170,7 @@ public final class Group implements Entity {
         if (command instanceof GroupCommand.CommitOffsets commit) {
             return commit.offsets().stream().mapToLong(offsets::growth).sum();
         }
-        if (command instanceof GroupCommand.Sync sync) {
-            return classic.members.all().stream()
-                    .mapToLong(member -> length(sync.assignments().get(member.id)) - length(member.assignment))
-                    .sum();
-        }
-        long more = 0;
-        if (command instanceof GroupCommand.Join join) {
-            Member known = classic.members.find(join.memberId());
-            more = bytes(join.protocols())
-                    + (known == null
-                            ? MEMBER_BYTES + names(join.freshId(), join.clientId(), join.instanceId())
-                            : -bytes(known.protocols));
-        }
+        long more = MemberSizes.growth(classic, command);
         boolean begins = isVacant()
                 && (command instanceof GroupCommand.Join
                         || !((GroupCommand) command).memberId().isEmpty());
@@ -163,26 +180,6 @@ public final class Group implements Entity {
     @Override
     public long growth(List<CoordinatorRecord> records) {
         return sizes.growth(records);
-    }
-
-    private static long length(@Nullable Bytes assignment) {
-        return assignment == null ? 0 : assignment.get().length;
-    }
-
-    private static long names(String memberId, String clientId, Optional<String> instanceId) {
-        return (long) memberId.length()
-                + clientId.length()
-                + instanceId.orElse("").length();
-    }
-
-    private static long bytes(List<JoinProtocol> protocols) {
-        long bytes = 0;
-        for (JoinProtocol protocol : protocols) {
-            bytes += PROTOCOL_BYTES
-                    + protocol.name().length()
-                    + protocol.metadata().get().length;
-        }
-        return bytes;
     }
 
     @Override
@@ -241,6 +238,10 @@ public final class Group implements Entity {
         } else if (!separate.replay(record)) {
             ((GroupRecord) record).replayIn(this);
         }
+        settlePhase();
+    }
+
+    private void settlePhase() {
         boolean known = classic.isStored() || !offsets.isEmpty();
         if (classic.phase == GroupPhase.DEAD && known) {
             classic.phase = GroupPhase.EMPTY;
@@ -390,15 +391,15 @@ public final class Group implements Entity {
     }
 
     Outcome commit(GroupCommand.CommitOffsets commit, Moment now) {
-        return offsetRequests.commit(commit, members(), now);
+        return offsetRequests().commit(commit, members(), now);
     }
 
     Outcome fetch(GroupCommand.FetchOffsets fetch) {
-        return offsetRequests.fetch(fetch, members());
+        return offsetRequests().fetch(fetch, members());
     }
 
     Outcome deleteOffsets(GroupCommand.DeleteOffsets delete) {
-        return offsetRequests.delete(delete, members());
+        return offsetRequests().delete(delete, members());
     }
 
     Outcome delete(GroupCommand.Delete delete, Moment now) {
@@ -407,7 +408,7 @@ public final class Group implements Entity {
         }
         String state = state();
         if (state.equals(EMPTY)) {
-            return offsetRequests.deleteGroup(delete, members());
+            return offsetRequests().deleteGroup(delete, members());
         }
         return Outcome.answer(delete.reply(), state.equals(DEAD) ? Errors.GROUP_ID_NOT_FOUND : Errors.NON_EMPTY_GROUP);
     }
@@ -416,11 +417,11 @@ public final class Group implements Entity {
         if (separate.stored() instanceof ShareMembership shares) {
             return shares.jobs.forgetDeletedTopics();
         }
-        return offsetRequests.expire(members(), state().equals(EMPTY), now);
+        return offsetRequests().expire(members(), state().equals(EMPTY), now);
     }
 
     Outcome forgetTopics(GroupCommand.ForgetTopics forget) {
-        return offsetRequests.forgetTopics(forget.topics());
+        return offsetRequests().forgetTopics(forget.topics());
     }
 
     void replayOffset(TopicPartition partition, CommittedOffset offset) {
@@ -445,5 +446,25 @@ public final class Group implements Entity {
 
     void replayForgotten() {
         classic.forget();
+    }
+
+    /**
+     * A group without members.
+     *
+     * @param records they give a new group all of its state but the offsets
+     * @param occupiedMs when a streams group last had a member, wall clock; no record says that
+     */
+    private record IdleGroup(
+            GroupListing shown, List<CoordinatorRecord> records, GroupOffsets offsets, long occupiedMs, long heapBytes)
+            implements IdleEntity {
+        @Override
+        public GroupListing listing(String id) {
+            return shown;
+        }
+
+        @Override
+        public void restore(Entity fresh) {
+            ((Group) fresh).restore(this);
+        }
     }
 }

@@ -228,6 +228,11 @@ public sealed interface GroupCommand extends CoordinatorCommand
         public CommandOrdering pace() {
             return stable ? CommandOrdering.AFTER_ALL_WRITES : CommandOrdering.ALONE_IF_IT_WRITES;
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 
     /** Forgets offsets of topics that the group does not subscribe to (KIP-496). */
@@ -259,6 +264,11 @@ public sealed interface GroupCommand extends CoordinatorCommand
         @Override
         public Outcome decideIn(Group group, Moment now) {
             return group.describe(this);
+        }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
         }
     }
 
@@ -301,6 +311,11 @@ public sealed interface GroupCommand extends CoordinatorCommand
         public CommandOrdering pace() {
             return CommandOrdering.AFTER_ALL_WRITES;
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 
     /** Forgets offsets of topics that were deleted. */
@@ -324,6 +339,11 @@ public sealed interface GroupCommand extends CoordinatorCommand
         @Override
         public CommandOrdering pace() {
             return CommandOrdering.AFTER_ALL_WRITES;
+        }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
         }
     }
 }

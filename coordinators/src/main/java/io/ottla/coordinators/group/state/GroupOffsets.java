@@ -1,5 +1,7 @@
 package io.ottla.coordinators.group.state;
 
+import io.ottla.limits.CompactTable;
+import io.ottla.limits.HeapBytes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -9,83 +11,94 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.common.Uuid;
 
 /**
  * The committed offsets of one group. The last commit of the log counts, also where one in a transaction takes effect later than one
  * that came after it.
  */
 final class GroupOffsets {
-    /** About what an offset takes on the heap beside its metadata. */
-    private static final int OFFSET_BYTES = 250;
+    /** Metadata may grow by this much for nothing, so that a full node takes ordinary commits. */
+    private static final int FREE_GROWTH_BYTES = 250;
 
-    private final Map<TopicPartition, Ordered> committed = new HashMap<>();
+    /** An open transaction's table, and its entries in this group and in the shard. */
+    private static final int TRANSACTION_BYTES = 400;
+
+    private final CompactTable<OffsetRow> committed = new CompactTable<>();
 
     /** By producer: what it committed in its open transaction. */
-    private final Map<Long, Map<TopicPartition, Ordered>> pending = new HashMap<>();
+    private final Map<Long, CompactTable<OffsetRow>> pending = new HashMap<>(0);
 
     private long commits;
-    private long heapBytes;
-
-    /** An offset and its place in the order of commits. */
-    private record Ordered(CommittedOffset offset, long order) {}
+    private long rowBytes;
 
     void put(TopicPartition partition, CommittedOffset offset) {
-        put(committed, partition, new Ordered(offset, commits++));
+        put(committed, partition, offset, commits++);
     }
 
     void remove(TopicPartition partition) {
-        heapBytes -= bytes(committed.remove(partition));
-        pending.values().forEach(offsets -> heapBytes -= bytes(offsets.remove(partition)));
-        pending.values().removeIf(Map::isEmpty);
+        tables().forEach(table -> {
+            OffsetRow row = table.find(OffsetRow.key(partition));
+            if (row != null) {
+                rowBytes -= row.heapBytes();
+                table.remove(row);
+            }
+        });
+        pending.values().removeIf(table -> table.size() == 0);
     }
 
     boolean isEmpty() {
-        return committed.isEmpty() && pending.isEmpty();
+        return committed.size() == 0 && pending.isEmpty();
+    }
+
+    boolean hasPending() {
+        return !pending.isEmpty();
     }
 
     void putPending(long producerId, TopicPartition partition, CommittedOffset offset) {
-        put(pending.computeIfAbsent(producerId, unused -> new HashMap<>()), partition, new Ordered(offset, commits++));
+        put(pending.computeIfAbsent(producerId, unused -> new CompactTable<>()), partition, offset, commits++);
     }
 
     /** The transaction of a producer has ended: its offsets count from now on, or are forgotten. */
     void end(long producerId, boolean commit) {
-        Map<TopicPartition, Ordered> offsets = pending.remove(producerId);
-        if (offsets != null) {
-            offsets.forEach((partition, offset) -> {
-                heapBytes -= bytes(offset);
-                Ordered before = committed.get(partition);
-                if (commit && (before == null || before.order() < offset.order())) {
-                    put(committed, partition, offset);
-                }
-            });
+        CompactTable<OffsetRow> offsets = pending.remove(producerId);
+        for (OffsetRow row : offsets == null ? List.<OffsetRow>of() : offsets.all()) {
+            rowBytes -= row.heapBytes();
+            OffsetRow before = committed.find(row);
+            if (commit && (before == null || before.order < row.order)) {
+                put(committed, row.partition(), row.committed(), row.order);
+            }
         }
     }
 
-    private void put(Map<TopicPartition, Ordered> offsets, TopicPartition partition, Ordered offset) {
-        heapBytes += bytes(offset) - bytes(offsets.put(partition, offset));
+    private void put(CompactTable<OffsetRow> table, TopicPartition partition, CommittedOffset offset, long order) {
+        OffsetRow row = table.find(OffsetRow.key(partition));
+        if (row == null) {
+            row = OffsetRow.of(partition);
+            table.add(row);
+        } else {
+            rowBytes -= row.heapBytes();
+        }
+        row.set(offset, order);
+        rowBytes += row.heapBytes();
     }
 
     long heapBytes() {
-        return heapBytes;
+        return rowBytes + (long) TRANSACTION_BYTES * pending.size();
     }
 
-    /** What committing this adds. Metadata that grows a little counts as nothing, so that a full node takes ordinary commits. */
+    /** What committing this adds. */
     long growth(OffsetToCommit offset) {
-        long more = OFFSET_BYTES + offset.metadata().length() - bytes(committed.get(offset.partition()));
-        return more < OFFSET_BYTES ? 0 : more;
-    }
-
-    private static long bytes(@Nullable Ordered known) {
-        return known == null ? 0 : OFFSET_BYTES + known.offset().metadata().length();
+        OffsetRow known = committed.find(OffsetRow.key(offset.partition()));
+        long more = OffsetRow.BYTES + HeapBytes.of(offset.metadata()) - (known == null ? 0 : known.heapBytes());
+        return known != null && more < FREE_GROWTH_BYTES ? 0 : more;
     }
 
     /** Those of the partitions whose offset an open transaction may change; all such partitions without a choice. */
     Set<TopicPartition> unstable(Optional<List<TopicPartition>> partitions) {
-        Set<TopicPartition> all = pending.values().stream()
-                .flatMap(offsets -> offsets.keySet().stream())
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<TopicPartition> all = partitionsOf(pending.values().stream());
         partitions.ifPresent(all::retainAll);
         return all;
     }
@@ -94,10 +107,12 @@ final class GroupOffsets {
     Map<TopicPartition, CommittedOffset> find(
             Optional<List<TopicPartition>> partitions, BiPredicate<TopicPartition, CommittedOffset> condition) {
         Map<TopicPartition, CommittedOffset> found = new LinkedHashMap<>();
-        for (TopicPartition partition : partitions.orElseGet(() -> List.copyOf(committed.keySet()))) {
-            Ordered known = committed.get(partition);
-            if (known != null && condition.test(partition, known.offset())) {
-                found.put(partition, known.offset());
+        for (TopicPartition partition : partitions.orElseGet(
+                () -> committed.all().stream().map(OffsetRow::partition).toList())) {
+            OffsetRow known = committed.find(OffsetRow.key(partition));
+            CommittedOffset offset = known == null ? null : known.committed();
+            if (offset != null && condition.test(partition, offset)) {
+                found.put(partition, offset);
             }
         }
         return found;
@@ -105,27 +120,98 @@ final class GroupOffsets {
 
     /** The partitions of which an offset is known, be it committed or in an open transaction. */
     Set<TopicPartition> partitions() {
-        Set<TopicPartition> all = unstable(Optional.empty());
-        all.addAll(committed.keySet());
-        return all;
+        return partitionsOf(tables());
     }
 
     /** The partitions of which every offset is such, the committed one and those in open transactions: forgetting takes all of them. */
     List<TopicPartition> which(BiPredicate<TopicPartition, CommittedOffset> condition) {
         Set<TopicPartition> found = partitions();
-        removeUnless(condition, committed, found);
-        pending.values().forEach(offsets -> removeUnless(condition, offsets, found));
+        tables().flatMap(table -> table.all().stream())
+                .filter(row -> !condition.test(row.partition(), row.committed()))
+                .forEach(row -> found.remove(row.partition()));
         return List.copyOf(found);
     }
 
-    private static void removeUnless(
-            BiPredicate<TopicPartition, CommittedOffset> condition,
-            Map<TopicPartition, Ordered> offsets,
-            Set<TopicPartition> found) {
-        offsets.forEach((partition, known) -> {
-            if (!condition.test(partition, known.offset())) {
-                found.remove(partition);
-            }
-        });
+    private Stream<CompactTable<OffsetRow>> tables() {
+        return Stream.concat(Stream.of(committed), pending.values().stream());
+    }
+
+    private static Set<TopicPartition> partitionsOf(Stream<CompactTable<OffsetRow>> tables) {
+        return tables.flatMap(table -> table.all().stream())
+                .map(OffsetRow::partition)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** A partition's committed offset as one object, because a node may hold millions. */
+    private static final class OffsetRow extends CompactTable.Row {
+        /** What a row takes with its slots in the table, beside its metadata. */
+        static final int BYTES = 104;
+
+        private final String topic;
+        private final int partition;
+        private long offset;
+        private int leaderEpoch;
+        private String metadata = "";
+        private long commitTimestampMs;
+        private long expireTimestampMs;
+        private long topicIdHigh;
+        private long topicIdLow;
+
+        /** Its place in the order of the group's commits. */
+        long order;
+
+        private OffsetRow(String topic, int partition) {
+            this.topic = topic;
+            this.partition = partition;
+        }
+
+        /** A row to search with. */
+        static OffsetRow key(TopicPartition partition) {
+            return new OffsetRow(partition.topic(), partition.partition());
+        }
+
+        /** A row to keep. All rows of a topic share its name. */
+        static OffsetRow of(TopicPartition partition) {
+            return new OffsetRow(partition.topic().intern(), partition.partition());
+        }
+
+        void set(CommittedOffset committed, long inOrder) {
+            offset = committed.offset();
+            leaderEpoch = committed.leaderEpoch();
+            metadata = committed.metadata().isEmpty() ? "" : committed.metadata();
+            commitTimestampMs = committed.commitTimestampMs();
+            expireTimestampMs = committed.expireTimestampMs();
+            topicIdHigh = committed.topicId().getMostSignificantBits();
+            topicIdLow = committed.topicId().getLeastSignificantBits();
+            order = inOrder;
+        }
+
+        TopicPartition partition() {
+            return new TopicPartition(topic, partition);
+        }
+
+        CommittedOffset committed() {
+            return new CommittedOffset(
+                    offset,
+                    leaderEpoch,
+                    metadata,
+                    commitTimestampMs,
+                    expireTimestampMs,
+                    new Uuid(topicIdHigh, topicIdLow));
+        }
+
+        long heapBytes() {
+            return BYTES + HeapBytes.of(metadata);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof OffsetRow row && row.partition == partition && row.topic.equals(topic);
+        }
+
+        @Override
+        public int hashCode() {
+            return hashOf(((long) topic.hashCode() << Integer.SIZE) + partition);
+        }
     }
 }

@@ -4,16 +4,22 @@ import io.ottla.coordinators.group.state.assignor.PartitionSet;
 import io.ottla.coordinators.group.state.consumer.ConsumerRecord;
 import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.group.state.streams.StreamsRecord;
+import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
+import io.ottla.limits.HeapBytes;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.utils.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** About how much heap the records of a consumer, share or streams group take (safety rule X1). */
+/** About how much heap a group's members take: a classic group's by its state, and any other's by its records (safety rule X1). */
 final class MemberSizes {
+    static final long MEMBER_BYTES = 500;
+
+    private static final int PROTOCOL_BYTES = 100;
     private static final int NAME_BYTES = 100;
 
     private static final int TOPIC_BYTES = 400;
@@ -152,6 +158,56 @@ final class MemberSizes {
 
     /** The text of a record names all that it holds. */
     private static long text(Object record) {
-        return record.toString().length();
+        return HeapBytes.of(record.toString());
+    }
+
+    /** What a classic group's members have sent and were assigned. */
+    static long of(ClassicGroup classic) {
+        long bytes = (long) NAME_BYTES * classic.subscribedTopicCount();
+        for (Member member : classic.members.all()) {
+            bytes += names(member.id, member.clientId, member.instanceId)
+                    + bytes(member.protocols)
+                    + length(member.assignment);
+        }
+        for (String pendingId : classic.members.pending.keySet()) {
+            bytes += MEMBER_BYTES + pendingId.length();
+        }
+        return bytes;
+    }
+
+    /** What a command would add to a classic group. */
+    static long growth(ClassicGroup classic, CoordinatorCommand command) {
+        if (command instanceof GroupCommand.Sync sync) {
+            return classic.members.all().stream()
+                    .mapToLong(member -> length(sync.assignments().get(member.id)) - length(member.assignment))
+                    .sum();
+        }
+        if (command instanceof GroupCommand.Join join) {
+            Member known = classic.members.find(join.memberId());
+            return bytes(join.protocols())
+                    + (known == null
+                            ? MEMBER_BYTES + names(join.freshId(), join.clientId(), join.instanceId())
+                            : -bytes(known.protocols));
+        }
+        return 0;
+    }
+
+    private static long length(@Nullable Bytes assignment) {
+        return assignment == null ? 0 : assignment.get().length;
+    }
+
+    private static long names(String memberId, String clientId, Optional<String> instanceId) {
+        return 2L
+                * (memberId.length() + clientId.length() + instanceId.orElse("").length());
+    }
+
+    private static long bytes(List<JoinProtocol> protocols) {
+        long bytes = 0;
+        for (JoinProtocol protocol : protocols) {
+            bytes += PROTOCOL_BYTES
+                    + protocol.name().length()
+                    + protocol.metadata().get().length;
+        }
+        return bytes;
     }
 }

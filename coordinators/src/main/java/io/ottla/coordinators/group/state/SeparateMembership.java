@@ -1,7 +1,9 @@
 package io.ottla.coordinators.group.state;
 
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
+import java.util.List;
 
 /** A kind of group that is neither classic nor consumer, and never converts to another kind while it has members. */
 interface SeparateMembership extends GroupMembership {
@@ -28,4 +30,7 @@ interface SeparateMembership extends GroupMembership {
 
     /** Decides what the passing of time brings. */
     Outcome onTime(Moment now);
+
+    /** Adds the records that restore the group, and returns true, if it waits for nothing. */
+    boolean rest(List<CoordinatorRecord> records);
 }

@@ -82,4 +82,8 @@ final class SeparateMemberships {
     void refused() {
         made.forEach(SeparateMembership::refused);
     }
+
+    boolean rest(List<CoordinatorRecord> records) {
+        return made.stream().allMatch(membership -> membership.rest(records));
+    }
 }

@@ -60,6 +60,11 @@ public sealed interface ShareGroupCommand extends GroupCommand {
                             .map(ShareMembership::describe)
                             .orElseGet(() -> ShareGroupDescription.refused(group.notOfKind(GroupListing.SHARE))));
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 
     /** Sets the start offsets of an empty group. */

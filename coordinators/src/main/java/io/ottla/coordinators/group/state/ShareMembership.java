@@ -9,8 +9,10 @@ import io.ottla.coordinators.group.state.share.ShareHeartbeat;
 import io.ottla.coordinators.group.state.share.ShareProtocol;
 import io.ottla.coordinators.group.state.share.ShareRecord;
 import io.ottla.coordinators.group.state.share.StateJobs;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
+import java.util.List;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -139,5 +141,10 @@ final class ShareMembership implements SeparateMembership {
     @Override
     public void forget(Outcome.Builder out) {
         group.forget(out);
+    }
+
+    @Override
+    public boolean rest(List<CoordinatorRecord> records) {
+        return jobs.isIdle() && group.rest(records);
     }
 }

@@ -48,5 +48,10 @@ public sealed interface StreamsGroupCommand extends GroupCommand {
                             .map(streams -> streams.group.describe())
                             .orElseGet(() -> StreamsDescription.refused(group.notOfKind(GroupListing.STREAMS))));
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 }

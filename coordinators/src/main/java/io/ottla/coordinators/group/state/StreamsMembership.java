@@ -5,8 +5,10 @@ import io.ottla.coordinators.group.state.streams.StreamsGroup;
 import io.ottla.coordinators.group.state.streams.StreamsProtocol;
 import io.ottla.coordinators.group.state.streams.Task;
 import io.ottla.coordinators.group.state.streams.TaskAssignment;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.protocol.Errors;
@@ -14,7 +16,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** A streams group (KIP-1071) within its {@link Group}, and as its offsets see it. */
 final class StreamsMembership implements SeparateMembership {
     /** When this coordinator last saw a member. No record has that time. */
-    private long occupiedMs;
+    long occupiedMs;
 
     final StreamsGroup group;
     final StreamsProtocol protocol;
@@ -170,5 +172,10 @@ final class StreamsMembership implements SeparateMembership {
     @Override
     public void forget(Outcome.Builder out) {
         group.forget(out);
+    }
+
+    @Override
+    public boolean rest(List<CoordinatorRecord> records) {
+        return group.rest(records);
     }
 }

@@ -22,4 +22,9 @@ public interface CoordinatorCommand {
     default CommandOrdering pace() {
         return CommandOrdering.ALONE_IF_IT_WRITES;
     }
+
+    /** Whether it seldom writes, so that an idle entity is asked before it gets an actor. Deciding it must have no effect but the outcome. */
+    default boolean mostlyReads() {
+        return false;
+    }
 }

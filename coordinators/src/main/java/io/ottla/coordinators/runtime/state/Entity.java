@@ -1,6 +1,7 @@
 package io.ottla.coordinators.runtime.state;
 
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
@@ -40,6 +41,11 @@ public interface Entity {
 
     /** Whether nothing is left of it, so that it may be forgotten. */
     boolean isVacant();
+
+    /** Its small form, if it waits for nothing. The form is void once the entity decides or replays anything. */
+    default Optional<IdleEntity> idle() {
+        return Optional.empty();
+    }
 
     /** About what it takes on the heap. */
     default long heapBytes() {

@@ -41,9 +41,9 @@ public final class Turns {
         /** Takes what is to be appended, in order. */
         void append(Write write);
 
-        /** Whether there is memory for the records that a command has caused. */
-        default boolean admits(List<CoordinatorRecord> records) {
-            return true;
+        /** Why there is no memory for the records that a command has caused; NONE if there is. */
+        default Errors admit(List<CoordinatorRecord> records) {
+            return Errors.NONE;
         }
 
         /** State has changed, and answers are about to be given. */
@@ -178,10 +178,13 @@ public final class Turns {
         Outcome outcome = ask(() -> entity.decide(command, now));
         if (outcome == null) {
             command.refuse(Errors.UNKNOWN_SERVER_ERROR);
-        } else if (!outcome.writes() || host.admits(outcome.records())) {
+            return;
+        }
+        Errors refusal = outcome.writes() ? host.admit(outcome.records()) : Errors.NONE;
+        if (refusal == Errors.NONE) {
             carryOut(outcome, command.pace(), now);
         } else {
-            refuse(outcome.answers(), Errors.POLICY_VIOLATION);
+            refuse(outcome.answers(), refusal);
             afterRefusal(outcome, now);
         }
     }

@@ -1,5 +1,7 @@
 package io.ottla.coordinators.transaction.state;
 
+import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
@@ -27,12 +29,20 @@ public record StoredTransaction(
         Set<TopicPartition> partitions,
         long lastUpdateMs,
         long startMs,
-        boolean bumpsEpoch) {
+        boolean bumpsEpoch)
+        implements IdleEntity {
     /** No producer id, or no time. */
     public static final long NONE = -1L;
 
     /** The last epoch that a client may have; the one above is for fencing it. */
     static final short LAST_EPOCH = Short.MAX_VALUE - 1;
+
+    private static final int IDLE_BYTES = 72;
+
+    /** Millions of idle ids share one empty set. */
+    public StoredTransaction {
+        partitions = partitions.isEmpty() ? Set.of() : partitions;
+    }
 
     /** A producer that starts with this id and epoch. */
     static StoredTransaction started(long producerId, long previous, int epoch, int timeoutMs, long nowMs) {
@@ -47,6 +57,21 @@ public record StoredTransaction(
                 nowMs,
                 NONE,
                 false);
+    }
+
+    @Override
+    public long heapBytes() {
+        return IDLE_BYTES;
+    }
+
+    @Override
+    public TransactionListing listing(String id) {
+        return new TransactionListing(id, phase, producerId, startMs);
+    }
+
+    @Override
+    public void restore(Entity fresh) {
+        fresh.replay(new TransactionRecord.Stored(fresh.id(), this));
     }
 
     boolean isExhausted() {

@@ -6,6 +6,7 @@ import io.ottla.coordinators.runtime.state.Answer;
 import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Entity;
+import io.ottla.coordinators.runtime.state.IdleEntity;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.HashSet;
@@ -71,7 +72,41 @@ public final class Transaction implements Entity {
         StoredTransaction now = stored;
         return now == null
                 ? new TransactionListing(id, TransactionPhase.DEAD, StoredTransaction.NONE, StoredTransaction.NONE)
-                : new TransactionListing(id, now.phase(), now.producerId(), now.startMs());
+                : now.listing(id);
+    }
+
+    @Override
+    public Optional<IdleEntity> idle() {
+        StoredTransaction now = stored;
+        if (now == null) {
+            return Optional.of(IdleEntity.NOTHING);
+        }
+        if (!now.phase().isIdle() || !now.partitions().isEmpty() || !held.isEmpty()) {
+            return Optional.empty();
+        }
+        TransactionStarts.Restart restart = starts.lastRestart;
+        return Optional.of(restart == null ? now : new Restarted(now, restart));
+    }
+
+    /** The idle form of an id whose producer may repeat its last start. No record has that start. */
+    private record Restarted(StoredTransaction stored, TransactionStarts.Restart restart) implements IdleEntity {
+        private static final int RESTART_BYTES = 96;
+
+        @Override
+        public long heapBytes() {
+            return stored.heapBytes() + RESTART_BYTES;
+        }
+
+        @Override
+        public TransactionListing listing(String id) {
+            return stored.listing(id);
+        }
+
+        @Override
+        public void restore(Entity fresh) {
+            stored.restore(fresh);
+            ((Transaction) fresh).starts.lastRestart = restart;
+        }
     }
 
     @Override

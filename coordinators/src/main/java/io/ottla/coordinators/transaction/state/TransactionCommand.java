@@ -80,6 +80,11 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
         public Outcome decideIn(Transaction transaction, Moment now) {
             return transaction.verify(this);
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 
     /**
@@ -142,6 +147,11 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
         public Outcome decideIn(Transaction transaction, Moment now) {
             return transaction.describe(this);
         }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
     }
 
     /** Forgets the id if it was not used for too long. */
@@ -159,6 +169,11 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
         @Override
         public Outcome decideIn(Transaction transaction, Moment now) {
             return transaction.expire(now);
+        }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
         }
     }
 }

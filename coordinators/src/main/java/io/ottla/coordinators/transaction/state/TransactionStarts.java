@@ -16,9 +16,10 @@ final class TransactionStarts {
     private final TransactionLimits limits;
 
     /** The last start of a producer that went on with what it had. Who takes over here does not know it, and fences one that asks again. */
-    private @Nullable Restart lastRestart;
+    @Nullable
+    Restart lastRestart;
 
-    private record Restart(TransactionalProducer from, TransactionalProducer to) {}
+    record Restart(TransactionalProducer from, TransactionalProducer to) {}
 
     TransactionStarts(String id, TransactionLimits limits) {
         this.id = id;

@@ -56,7 +56,13 @@ final class TestGroup {
         return new Moment(1_700_000_000_000L + nowMs, nowMs);
     }
 
+    /** An idle group goes through its small form first, so that every test shows that the form loses nothing. */
     void tell(GroupCommand command) {
+        group.idle().ifPresent(form -> {
+            group = new Group(ID, limits, context, TestGroups.NO_OTHERS);
+            form.restore(group);
+            group.start(now());
+        });
         carryOut(group.decide(command, now()));
     }
 

@@ -177,6 +177,12 @@ final class TestStreamsGroup {
             group.replay(record);
         }
         outcome.answers().forEach(Answer::give);
+        // So every test shows that the small form of an idle group loses nothing.
+        group.idle().ifPresent(form -> {
+            group = fresh();
+            form.restore(group);
+            group.start(now());
+        });
     }
 
     /** Another coordinator takes over, from a log that is compacted. */
@@ -195,7 +201,13 @@ final class TestStreamsGroup {
     }
 
     private Group replayed() {
-        Group other = new Group(ID, TestGroup.LIMITS, TestGroups.CONTEXT, new SeparateContexts() {
+        Group other = fresh();
+        log.forEach(other::replay);
+        return other;
+    }
+
+    private Group fresh() {
+        return new Group(ID, TestGroup.LIMITS, TestGroups.CONTEXT, new SeparateContexts() {
             @Override
             public ShareContext shares(String groupId) {
                 return TestGroups.NO_OTHERS.shares(groupId);
@@ -210,7 +222,5 @@ final class TestStreamsGroup {
                         TestGroups.NO_LOAD);
             }
         });
-        log.forEach(other::replay);
-        return other;
     }
 }

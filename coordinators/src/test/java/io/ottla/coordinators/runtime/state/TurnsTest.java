@@ -234,8 +234,8 @@ class TurnsTest {
         }
 
         @Override
-        public boolean admits(List<CoordinatorRecord> records) {
-            return hasMemory;
+        public Errors admit(List<CoordinatorRecord> records) {
+            return hasMemory ? Errors.NONE : Errors.POLICY_VIOLATION;
         }
 
         @Override

@@ -41,7 +41,13 @@ final class TestTransaction {
         return answers;
     }
 
+    /** An idle id goes through its small form first, so that every test shows that the form loses nothing. */
     void tell(TransactionCommand command) {
+        transaction.idle().ifPresent(form -> {
+            transaction = new Transaction(ID, LIMITS, markers::add);
+            form.restore(transaction);
+            transaction.start(now());
+        });
         carryOut(transaction.decide(command, now()));
         runDue();
     }

@@ -1,5 +1,8 @@
 package io.ottla.http.rest.kafka;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.Metric;
@@ -9,19 +12,20 @@ import org.apache.kafka.common.Metric;
  * and keeps it for reuse. Once the limit is reached, one that has its share sends what it holds before it takes more. Thread-safe.
  */
 public final class ProducerBuffers {
-    private final long limitBytes;
+    private final WorkMeters.Meter<?> meter;
     private final long shareBytes;
     private final AtomicLong total = new AtomicLong();
 
     /** So many producers may each take their share on top of the limit. */
     public ProducerBuffers(long limitBytes, int producers) {
-        this.limitBytes = limitBytes;
+        this.meter =
+                HeapAccount.OF_PROCESS.work().meter(HeapShare.PRODUCER_BUFFERS, limitBytes, total, AtomicLong::get);
         this.shareBytes = limitBytes / producers;
     }
 
     /** Whether the limit is reached. */
     public boolean isFull() {
-        return total.get() >= limitBytes;
+        return !meter.allows(total.get() + 1);
     }
 
     /** Counts the buffers of one producer, whose {@code buffer.memory} is {@code bytes}. */

@@ -10,6 +10,7 @@ import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.member.state.MemberId;
 import io.ottla.http.rest.member.state.MemberTable;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.web.Futures;
 import io.ottla.web.endpoint.HttpError;
@@ -39,14 +40,10 @@ final class MemberDirectory implements TopicState.Builder, AutoCloseable {
     static final int REPLICAS = 3;
     private static final int MAX_RECORD_BYTES = 1 << 20;
 
-    /** A list of short names takes twelve times its JSON. */
-    private static final int HEAP_DIVISOR = 256;
-
     private final RestSettings settings;
     private final Executor executor;
     private final BiConsumer<MemberId, MemberTable.Outcome> changed;
-    private final LargeDescriptors large =
-            new LargeDescriptors(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+    private final LargeDescriptors large = new LargeDescriptors(HeapShare.REST_SUBSCRIPTIONS.bytes());
     private MemberTable table = new MemberTable();
     private @Nullable CompletionStage<TopicFollower> follower;
 

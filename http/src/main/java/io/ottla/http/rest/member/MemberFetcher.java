@@ -6,6 +6,7 @@ import io.ottla.http.rest.format.RecordSize;
 import io.ottla.http.rest.member.state.Interest;
 import io.ottla.http.rest.member.state.MemberDescriptor;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.limits.Charge;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
@@ -53,7 +54,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
 
     private final RestSettings settings;
     private final ReadMemory.Account held;
-    private final ReadMemory.Account ofClients;
+    private final Charge ofClients;
     private final Revocation revocation;
     private final Deque<ConsumerRecord<byte[], byte[]>> buffer = new ArrayDeque<>();
 
@@ -252,8 +253,7 @@ final class MemberFetcher implements ConsumerRebalanceListener {
                 .mapToLong(this::knownPartitions)
                 .sum();
         clientsBytes = CLIENTS_BYTES + PARTITION_BYTES * Math.max(known, assigned.size());
-        ofClients.set(0);
-        return ofClients.tryHold(clientsBytes);
+        return ofClients.trySet(clientsBytes);
     }
 
     private int knownPartitions(String topic) {
@@ -318,11 +318,11 @@ final class MemberFetcher implements ConsumerRebalanceListener {
     Consumer<byte[], byte[]> consumer() {
         Consumer<byte[], byte[]> open = consumer;
         if (open == null) {
-            if (!ofClients.tryHold(clientsBytes)) {
+            if (!ofClients.trySet(clientsBytes)) {
                 LimitRefusals.REST_MEMBERS.add();
                 throw HttpError.coded(
                         MemberErrors.TOO_MANY,
-                        "This node's members and streams take all the heap that they may; delete consumer instances that are unused");
+                        "This node's heap is short, and your members and streams have their share; delete consumer instances that are unused");
             }
             open = settings.clients()
                     .as(descriptor.creator())

@@ -21,8 +21,7 @@ final class Codecs {
     private static final int CACHED_CODECS = 1_000;
 
     private final SchemaRegistry registry;
-    private final LruCache<Key, Known> known =
-            new LruCache<>(CACHED_CODECS, SchemaMemory.CACHE_BYTES, (key, value) -> value.bytes());
+    private final LruCache<Key, Known> known = SchemaMemory.cache(CACHED_CODECS, 1, (key, value) -> value.bytes());
 
     Codecs(SchemaRegistry registry) {
         this.registry = registry;

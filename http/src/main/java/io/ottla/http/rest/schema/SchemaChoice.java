@@ -34,9 +34,9 @@ final class SchemaChoice {
     private final Codecs codecs;
     private final Lookups lookups;
     private final Registration registration;
-    private final LruCache<Field, Chosen> chosen = new LruCache<>(
+    private final LruCache<Field, Chosen> chosen = SchemaMemory.cache(
             CACHED_CHOICES,
-            SchemaMemory.CACHE_BYTES / 2,
+            0.5,
             (field, choice) -> field.schema().orElse("").length()
                     + choice.schema().content().text().length());
     private final LruCache<List<Object>, Boolean> resolvedIds = new LruCache<>(CACHED_CHOICES);

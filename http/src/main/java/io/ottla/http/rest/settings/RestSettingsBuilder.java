@@ -4,6 +4,7 @@ import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.clients.ClusterClients;
 import io.ottla.limits.ByteMeters;
 import io.ottla.limits.Capability;
+import io.ottla.limits.HeapAccount;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
@@ -119,6 +120,6 @@ public final class RestSettingsBuilder {
 
     /** So many percent of the heap, in bytes. */
     public static long heapShare(int percent) {
-        return Runtime.getRuntime().maxMemory() / 100 * percent;
+        return HeapAccount.OF_PROCESS.heapBytes() / 100 * percent;
     }
 }

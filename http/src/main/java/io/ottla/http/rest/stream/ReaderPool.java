@@ -4,6 +4,9 @@ import io.ottla.clients.read.FetchingReader;
 import io.ottla.clients.read.RecordReader;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.limits.FairQueue;
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,11 +37,12 @@ public final class ReaderPool implements AutoCloseable {
     private static final int TAIL_WAIT_MS = 500;
     private static final long BYTES_EACH = 256 << 10;
     private static final long BYTES_EACH_WHEN_CROWDED = 16 << 10;
-    private static final long CROWDED_BYTES =
-            Math.min(48L << 20, Runtime.getRuntime().maxMemory() / 20);
+    private static final long CROWDED_BYTES = Math.min(48L << 20, HeapShare.STREAM_BUFFERS.bytes());
 
     private final RestSettings settings;
     private final AtomicLong buffered = new AtomicLong();
+    private final WorkMeters.Meter<?> meter =
+            HeapAccount.OF_PROCESS.work().meter(HeapShare.STREAM_BUFFERS, CROWDED_BYTES, buffered, AtomicLong::get);
     private final FairQueue<Feed> waiting = new FairQueue<>();
     private int catchingUp;
     private int idle;
@@ -117,7 +121,7 @@ public final class ReaderPool implements AutoCloseable {
 
     /** How many bytes each feed may hold: fewer when all of them together hold many. */
     long bytesEach() {
-        return buffered.get() > CROWDED_BYTES ? BYTES_EACH_WHEN_CROWDED : BYTES_EACH;
+        return meter.allows(buffered.get()) ? BYTES_EACH : BYTES_EACH_WHEN_CROWDED;
     }
 
     void buffered(long more) {

@@ -21,6 +21,7 @@ import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.RecordOutput;
+import io.ottla.limits.Charge;
 import io.ottla.limits.LimitRefusals;
 import io.ottla.limits.ReadMemory;
 import io.ottla.web.AkkaStages;
@@ -174,16 +175,16 @@ public final class StreamAnswer {
             Call call, ReadMemory memory, int partitions, Source<T, NotUsed> records) {
         boolean tls = Set.of("https", "wss").contains(call.request().getUri().getScheme());
         long bytes = (tls ? TLS_STREAM_BYTES : STREAM_BYTES) + partitions * PARTITION_BYTES;
-        ReadMemory.Account account = memory.ofReader(Caller.principal(call.caller()));
-        if (!account.hasRoom(bytes)) {
+        Charge charge = memory.ofReader(Caller.principal(call.caller()));
+        if (!charge.account().admits(charge.holder(), bytes)) {
             LimitRefusals.HTTP_STREAMS.add();
             throw HttpError.of(
                     503,
-                    "This node's streams and members take all the heap that they may; close some, or use another node");
+                    "This node's heap is short, and your streams and members have their share; close some, or use another node");
         }
         return records.watchTermination((value, ended) -> {
-            account.set(bytes);
-            AkkaStages.inPlace(ended).whenComplete((done, failure) -> account.close());
+            charge.set(bytes);
+            AkkaStages.inPlace(ended).whenComplete((done, failure) -> charge.close());
             return value;
         });
     }

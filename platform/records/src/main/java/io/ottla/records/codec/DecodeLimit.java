@@ -1,5 +1,8 @@
 package io.ottla.records.codec;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+
 /**
  * What one key or value may become when it is decoded (safety rule X1). The limit holds for its values in memory, and again for its text.
  *
@@ -7,12 +10,10 @@ package io.ottla.records.codec;
  */
 public record DecodeLimit(long bytes) {
     /** For a node, in which many threads decode. */
-    public static final DecodeLimit OF_NODE =
-            new DecodeLimit(Runtime.getRuntime().maxMemory() / 32);
+    public static final DecodeLimit OF_NODE = new DecodeLimit(HeapShare.ONE_DECODED_VALUE.bytes());
 
     /** For a command, which decodes one record at a time. */
-    public static final DecodeLimit OF_COMMAND =
-            new DecodeLimit(Runtime.getRuntime().maxMemory() / 4);
+    public static final DecodeLimit OF_COMMAND = new DecodeLimit(HeapAccount.OF_PROCESS.heapBytes() / 4);
 
     /** No byte of JSON adds more to a tree. */
     private static final int MOST_FOR_A_BYTE = 64;

@@ -1,5 +1,6 @@
 package io.ottla.records.search;
 
+import io.ottla.limits.HeapShare;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,8 +19,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class TopicSearch {
     /** A node runs a dozen searches at once. */
-    private static final long MAX_STEP_BYTES =
-            Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 256);
+    private static final long MAX_STEP_BYTES = Math.min(8L << 20, HeapShare.ONE_SEARCH_STEP.bytes());
 
     private static final long MAX_HELD_BYTES = 3 * MAX_STEP_BYTES;
 

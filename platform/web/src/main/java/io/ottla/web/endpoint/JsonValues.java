@@ -1,14 +1,14 @@
 package io.ottla.web.endpoint;
 
 import akka.util.ByteString;
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 
 /** Bounds the tree that a JSON body would become, before it is parsed. Two bytes of text can take a hundred on the heap. */
 final class JsonValues {
     static final int VALUE_BYTES = 128;
 
     /** The tree of one body may take as much as all waiting connections. */
-    static final long MAX = HeapBudget.HTTP_CONNECTIONS.bytes() / VALUE_BYTES;
+    static final long MAX = HeapShare.HTTP_CONNECTIONS.bytes() / VALUE_BYTES;
 
     private JsonValues() {}
 

@@ -1,17 +1,17 @@
 package io.ottla.web.endpoint;
 
 import akka.util.ByteString;
+import io.ottla.limits.Allowance;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.LimitRefusals;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Bounds what the large JSON bodies with records become, all together, before they are parsed (safety rule X1). Thread-safe. */
 public final class RecordTrees {
-    /** A third of the heap, for all ports of the process. */
-    public static final RecordTrees OF_NODE =
-            new RecordTrees(Runtime.getRuntime().maxMemory() / 3);
+    /** For all ports of the process. */
+    public static final RecordTrees OF_NODE = new RecordTrees(HeapShare.PRODUCED_JSON.bytes());
 
     /** An object may be a record, which also has a result and an answer. */
     private static final int VALUES_PER_OBJECT = 4;
@@ -20,11 +20,11 @@ public final class RecordTrees {
     private static final int FREE_VALUES = 4_096;
 
     private final int mostValues;
-    private final Semaphore values;
+    private final Allowance trees;
 
     RecordTrees(long bytes) {
         mostValues = (int) Math.min(Integer.MAX_VALUE, bytes / JsonValues.VALUE_BYTES);
-        values = new Semaphore(mostValues);
+        trees = new Allowance(HeapShare.PRODUCED_JSON, bytes);
     }
 
     /**
@@ -38,7 +38,7 @@ public final class RecordTrees {
         if (count <= FREE_VALUES) {
             return work.get();
         }
-        if (count > mostValues || !values.tryAcquire((int) count)) {
+        if (count > mostValues || !trees.tryTake(count * JsonValues.VALUE_BYTES)) {
             LimitRefusals.DECODED_SIZE.add();
             return CompletableFuture.failedFuture(
                     count > mostValues
@@ -49,6 +49,6 @@ public final class RecordTrees {
         }
         return CompletableFuture.completedFuture(work)
                 .thenCompose(Supplier::get)
-                .whenComplete((result, failure) -> values.release((int) count));
+                .whenComplete((result, failure) -> trees.giveBack(count * JsonValues.VALUE_BYTES));
     }
 }

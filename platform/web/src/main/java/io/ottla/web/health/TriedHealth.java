@@ -13,7 +13,6 @@ public final class TriedHealth implements HealthCheck {
     private final String name;
     private final Supplier<Optional<String>> trouble;
     private final Supplier<CompletionStage<?>> tryAgain;
-    private final Supplier<Health> serving;
     private final AtomicBoolean trying = new AtomicBoolean();
 
     /**
@@ -23,16 +22,6 @@ public final class TriedHealth implements HealthCheck {
      * @param tryAgain has it try to serve, which changes the trouble
      */
     public TriedHealth(String name, Supplier<Optional<String>> trouble, Supplier<CompletionStage<?>> tryAgain) {
-        this(name, trouble, tryAgain, Health::ready);
-    }
-
-    /** Of a part that may have a warning while it serves. */
-    public TriedHealth(
-            String name,
-            Supplier<Optional<String>> trouble,
-            Supplier<CompletionStage<?>> tryAgain,
-            Supplier<Health> serving) {
-        this.serving = serving;
         this.name = name;
         this.trouble = trouble;
         this.tryAgain = tryAgain;
@@ -47,7 +36,7 @@ public final class TriedHealth implements HealthCheck {
     public Health check() {
         Optional<String> reason = trouble.get();
         if (reason.isEmpty()) {
-            return serving.get();
+            return Health.ready();
         }
         if (trying.compareAndSet(false, true)) {
             tryAgain.get().whenComplete((done, failure) -> trying.set(false));

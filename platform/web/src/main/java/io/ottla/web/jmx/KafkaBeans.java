@@ -81,7 +81,8 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
         sample.gauge(type + "Size" + keys, log.bytes())
                 .gauge(type + "NumLogSegments" + keys, log.segments())
                 .gauge(type + "LogStartOffset" + keys, log.startOffset())
-                .gauge(type + "LogEndOffset" + keys, log.endOffset());
+                .gauge(type + "LogEndOffset" + keys, log.endOffset())
+                .gauge("kafka.cluster:type=Partition,name=LastStableOffsetLag" + keys, log.stableLag());
     }
 
     private void partition(PartitionState state) {
@@ -103,6 +104,8 @@ record KafkaBeans(BrokerStats stats, SeriesLimits limits, Sample sample) {
                 .gauge(type + "AtMinIsrPartitionCount", replicas.atMinIsr())
                 .gauge(type + "OfflineReplicaCount", replicas.offline())
                 .gauge(type + "ReassigningPartitions", replicas.reassigning())
+                .gauge(type + "ProducerIdCount", replicas.producers())
+                .gauge(type + "PartitionsWithLateTransactionsCount", replicas.lateTransactions())
                 .meter(type + "IsrShrinksPerSec", "shrinks", replicas.isrShrinks())
                 .meter(type + "IsrExpandsPerSec", "expands", replicas.isrExpands())
                 .meter(TRAFFIC + "ReplicationBytesInPerSec", "bytes", replicas.bytesIn())

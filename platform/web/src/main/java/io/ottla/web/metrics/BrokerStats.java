@@ -130,6 +130,8 @@ public interface BrokerStats {
      * @param checkedBytes bytes that checks for damage have read
      * @param holesFound ranges of damaged records that they have found
      * @param holesRepaired ranges of damaged or missing records that were copied from other replicas
+     * @param producers the producers that the replicas remember, counted in each
+     * @param lateTransactions led partitions with a transaction that its coordinator should have ended minutes ago
      */
     record Replicas(
             int hosted,
@@ -146,7 +148,9 @@ public interface BrokerStats {
             long maxLag,
             long checkedBytes,
             long holesFound,
-            long holesRepaired) {}
+            long holesRepaired,
+            long producers,
+            int lateTransactions) {}
 
     /**
      * The cluster in the eyes of its active controller.
@@ -235,8 +239,10 @@ public interface BrokerStats {
      * @param bytes of its segments on disk
      * @param startOffset the first offset that can be read
      * @param endOffset the offset that the next record will get
+     * @param stableLag how far open transactions keep readers with {@code read_committed} behind the high watermark
      */
-    record ReplicaLog(String topic, int partition, long bytes, int segments, long startOffset, long endOffset) {}
+    record ReplicaLog(
+            String topic, int partition, long bytes, int segments, long startOffset, long endOffset, long stableLag) {}
 
     /**
      * One partition.

@@ -26,6 +26,13 @@ record GroupFamilies(Groups groups, SeriesLimits limits, Omissions omissions) {
         groups.counts().ifPresent(counts -> gatherCounts(families, counts));
         Map<Labels, Integer> members =
                 omissions.cutCounts("groups", limits.groupOffsets(), "consumergroup", groups.members());
+        groups.counts()
+                .ifPresent(counts -> omissions.leftOut(
+                        "groups",
+                        counts.byProtocol().values().stream()
+                                        .mapToInt(Integer::intValue)
+                                        .sum()
+                                - members.size()));
         Map<Labels, GroupOffset> offsets = byPartition();
         Map<Labels, List<GroupOffset>> topics = byTopic();
         families.gauge(GROUP + "members", "Members of a group", members, Integer::doubleValue)

@@ -30,6 +30,11 @@ final class Omissions {
         return shown;
     }
 
+    /** At least so many of this kind have no series. */
+    void leftOut(String kind, int count) {
+        omitted.merge(Labels.of("kind", kind), count, Math::max);
+    }
+
     void gather(Families families) {
         families.gauge(
                 "ottla_metrics_omitted",

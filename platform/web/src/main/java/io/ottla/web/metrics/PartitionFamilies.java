@@ -38,6 +38,11 @@ final class PartitionFamilies {
                 .gauge(LOG + "numlogsegments", "Segments of a replica's log", logs, ReplicaLog::segments)
                 .gauge(LOG + "logstartoffset", "First offset that can be read", logs, ReplicaLog::startOffset)
                 .gauge(LOG + "logendoffset", "Offset that the next record will get", logs, ReplicaLog::endOffset)
+                .gauge(
+                        CLUSTER + "laststableoffsetlag",
+                        "Offsets that open transactions hold back",
+                        logs,
+                        ReplicaLog::stableLag)
                 .gaugeIfKnown(PARTITION + "current_offset", "High watermark", states, PartitionState::currentOffset)
                 .gaugeIfKnown(
                         PARTITION + "oldest_offset", "First offset for consumers", states, PartitionState::oldestOffset)

@@ -35,6 +35,12 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
                         "Replicas of this node whose log or log directory failed",
                         replicas.offline())
                 .gauge(MANAGER + "reassigningpartitions", "Led partitions that are being moved", replicas.reassigning())
+                .gauge(MANAGER + "produceridcount", "Producers that the replicas remember", (double)
+                        replicas.producers())
+                .gauge(
+                        MANAGER + "partitionswithlatetransactionscount",
+                        "Led partitions with a transaction that hangs",
+                        replicas.lateTransactions())
                 .counter(MANAGER + "isrshrinks", "Followers dropped from an ISR", replicas.isrShrinks())
                 .counter(MANAGER + "isrexpands", "Followers taken back into an ISR", replicas.isrExpands())
                 .counter(TRAFFIC + "replicationbytesin", "Bytes fetched from other leaders", replicas.bytesIn())

@@ -94,7 +94,7 @@ class BrokerBeansTest {
         read(MESSAGES, "Count");
         assertThat(names(MESSAGES + ",topic=*"))
                 .containsOnly(MESSAGES + ",topic=t0", MESSAGES + ",topic=t1", MESSAGES + ",topic=t2");
-        assertThat(names("kafka.*:partition=7,*")).hasSize(9).allMatch(name -> name.contains("topic=t0"));
+        assertThat(names("kafka.*:partition=7,*")).hasSize(10).allMatch(name -> name.contains("topic=t0"));
 
         figures = FixedStats.ofActiveController(0);
         seconds++;

@@ -65,7 +65,7 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
 
     @Override
     public Replicas replicas() {
-        return new Replicas(201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215);
+        return new Replicas(201, 202, 203, 204, 205, 206, 207, 208, 209, 210, 211, 212, 213, 214, 215, 216, 217);
     }
 
     @Override
@@ -108,7 +108,7 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
 
     @Override
     public Collection<ReplicaLog> logs() {
-        return names().map(topic -> new ReplicaLog(topic, 7, 701, 702, 703, 704))
+        return names().map(topic -> new ReplicaLog(topic, 7, 701, 702, 703, 704, 705))
                 .toList();
     }
 

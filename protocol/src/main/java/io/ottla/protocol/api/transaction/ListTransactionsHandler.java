@@ -48,14 +48,11 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             return;
         }
         ClusterView cluster = ClusterView.now(broker, access(broker, context));
-        broker.transactions().list(list -> reply.complete(response(request, list, matches, cluster)));
+        broker.transactions().list(matches, list -> reply.complete(response(request, list, cluster)));
     }
 
     private static ListTransactionsResponseData response(
-            ListTransactionsRequestData request,
-            TransactionList list,
-            Predicate<TransactionListing> matches,
-            ClusterView cluster) {
+            ListTransactionsRequestData request, TransactionList list, ClusterView cluster) {
         ListTransactionsResponseData response =
                 new ListTransactionsResponseData().setErrorCode(list.error().code());
         request.stateFilters().stream()
@@ -65,8 +62,7 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
             return response;
         }
         for (TransactionListing listing : list.transactions()) {
-            if (cluster.access().permits(Operation.DESCRIBE, Resource.transactionalId(listing.id()))
-                    && matches.test(listing)) {
+            if (cluster.access().permits(Operation.DESCRIBE, Resource.transactionalId(listing.id()))) {
                 response.transactionStates()
                         .add(new TransactionState()
                                 .setTransactionalId(listing.id())

@@ -1,6 +1,6 @@
 package io.ottla.protocol.net.frames;
 
-import io.ottla.limits.HeapBudget;
+import io.ottla.limits.HeapShare;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -29,7 +29,7 @@ public final class RequestReader extends ByteBufferAccessor {
     /** Smaller amounts are charged together, so that an ordinary request touches the shared counter once. */
     private static final int CHARGE_STEP_BYTES = 64 << 10;
 
-    private static final long MAX_HEAP_BYTES = HeapBudget.REQUESTS.bytes();
+    private static final long MAX_HEAP_BYTES = HeapShare.REQUESTS.bytes();
 
     private final int elementBytes;
     private final LongConsumer charge;

@@ -1,5 +1,8 @@
 package io.ottla.protocol.net.memory;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.WorkMeters;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,16 +15,16 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 public final class RequestHeap {
     public static final String FULL = "its requests hold the most heap, and the share of all requests is used up";
 
-    private final long limitBytes;
+    private final WorkMeters.Meter<?> meter;
     private final AtomicLong heldBytes = new AtomicLong();
     private final Set<Account> accounts = ConcurrentHashMap.newKeySet();
 
     public RequestHeap(long limitBytes) {
-        this.limitBytes = limitBytes;
+        this.meter = HeapAccount.OF_PROCESS.work().meter(HeapShare.REQUESTS, limitBytes, heldBytes, AtomicLong::get);
     }
 
     public boolean isCrowded() {
-        return heldBytes.get() > limitBytes / 2;
+        return !meter.allows(2 * heldBytes.get());
     }
 
     public long heldBytes() {
@@ -30,7 +33,7 @@ public final class RequestHeap {
 
     /** Closes the largest accounts until the rest fits. Returns false if the one that asks is the largest. */
     private synchronized boolean makeRoom(Account asking) {
-        while (heldBytes.get() > limitBytes) {
+        while (!meter.allows(heldBytes.get())) {
             Account largest = asking;
             for (Account account : accounts) {
                 largest = account.bytes > largest.bytes ? account : largest;
@@ -77,7 +80,7 @@ public final class RequestHeap {
          */
         public void charge(long more) {
             unassigned += more;
-            if (evicted || (add(more) && heldBytes.get() > limitBytes && !makeRoom(this))) {
+            if (evicted || (add(more) && !meter.allows(heldBytes.get()) && !makeRoom(this))) {
                 throw new InvalidRequestException(FULL);
             }
         }

@@ -1,11 +1,13 @@
 package io.ottla.coordinators.group.state.consumer;
 
 import io.ottla.coordinators.group.state.assignor.PartitionSet;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -316,6 +318,18 @@ public final class ConsumerGroup {
         epoch = 0;
         metadataHash = 0;
         metadata.forget();
+    }
+
+    /** Adds the records that restore the group, and returns true, if nothing is left of its members. */
+    public boolean rest(List<CoordinatorRecord> records) {
+        if (stored) {
+            records.add(new ConsumerRecord.EpochBumped(id, epoch, metadataHash));
+        }
+        if (targetEpoch != 0 || targetTimestampMs != 0) {
+            records.add(new ConsumerRecord.TargetComputed(id, targetEpoch, targetTimestampMs));
+        }
+        patterns.forEach((pattern, resolved) -> records.add(new ConsumerRecord.PatternResolved(id, pattern, resolved)));
+        return subscriptions.isEmpty() && targets.isEmpty() && currents.isEmpty();
     }
 
     /** When its last member left; 0 while it has members. */

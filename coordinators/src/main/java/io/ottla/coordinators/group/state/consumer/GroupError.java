@@ -1,5 +1,6 @@
 package io.ottla.coordinators.group.state.consumer;
 
+import io.ottla.limits.HeapAccount;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -8,6 +9,16 @@ public record GroupError(Errors error, Optional<String> message) {
     /** The message, or else the error code's own. */
     public String words() {
         return message.orElseGet(error::message);
+    }
+
+    /** An error of the coordinator's runtime, which says POLICY_VIOLATION only for lack of memory. */
+    public static GroupError ofRuntime(Errors error) {
+        return error == Errors.POLICY_VIOLATION
+                ? of(
+                        error,
+                        "The coordinator's heap is short, and your groups have their share of it. "
+                                + HeapAccount.REMEDY)
+                : new GroupError(error, Optional.empty());
     }
 
     /** An error and what was wrong. */

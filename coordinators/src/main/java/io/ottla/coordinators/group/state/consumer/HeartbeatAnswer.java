@@ -21,7 +21,7 @@ public record HeartbeatAnswer(
         Optional<PartitionSet> assignment) {
     /** A heartbeat that was refused. */
     public static HeartbeatAnswer failed(Errors error) {
-        return refused(new GroupError(error, Optional.empty()));
+        return refused(GroupError.ofRuntime(error));
     }
 
     /** A heartbeat that was refused, and why. */

@@ -3,6 +3,7 @@ package io.ottla.coordinators.group.state.share;
 import io.ottla.coordinators.group.state.assignor.PartitionSet;
 import io.ottla.coordinators.group.state.consumer.Deadlines;
 import io.ottla.coordinators.group.state.consumer.MetadataWatch;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.ArrayList;
@@ -148,6 +149,20 @@ public final class ShareGroup {
         if (!next.equals(states)) {
             out.write(new ShareRecord.States(id, Optional.of(next)));
         }
+    }
+
+    /** Adds the records that restore the group, and returns true, if nothing is left of its members. */
+    public boolean rest(List<CoordinatorRecord> records) {
+        if (exists) {
+            records.add(new ShareRecord.GroupEpoch(id, Optional.of(epoch)));
+        }
+        if (!targetEpoch.equals(FIRST)) {
+            records.add(new ShareRecord.TargetEpoch(id, Optional.of(targetEpoch)));
+        }
+        if (!states.equals(StatePartitions.NONE)) {
+            records.add(new ShareRecord.States(id, Optional.of(states)));
+        }
+        return subscriptions.isEmpty() && targets.isEmpty() && assignments.isEmpty();
     }
 
     /** Writes the records that delete the group, which has no members. */

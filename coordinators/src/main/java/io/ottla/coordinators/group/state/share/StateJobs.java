@@ -47,6 +47,11 @@ public final class StateJobs {
         return isBusy(now) && running != StateJob.Kind.INITIALIZE;
     }
 
+    /** Whether no job runs or is due. */
+    public boolean isIdle() {
+        return running == null && nextDeadlineMs() == Long.MAX_VALUE;
+    }
+
     private boolean isBusy(Moment now) {
         return running != null && now.steadyMs() < notBeforeMs;
     }

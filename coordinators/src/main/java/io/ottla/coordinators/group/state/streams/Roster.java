@@ -45,6 +45,10 @@ final class Roster {
                         holders.computeIfAbsent(task, key -> new HashSet<>()).add(id));
     }
 
+    boolean isEmpty() {
+        return members.isEmpty() && targets.isEmpty() && assignments.isEmpty();
+    }
+
     Optional<StreamsMember> member(String id) {
         return Optional.ofNullable(members.get(id));
     }

@@ -39,8 +39,8 @@ public sealed interface StreamsAnswer {
             SortedMap<String, SortedSet<Integer>> active,
             SortedMap<String, SortedSet<Integer>> standby) {}
 
-    /** A refusal without a message. */
+    /** A refusal by the coordinator's runtime. */
     static StreamsAnswer failed(Errors error) {
-        return new Refused(new GroupError(error, Optional.empty()));
+        return new Refused(GroupError.ofRuntime(error));
     }
 }

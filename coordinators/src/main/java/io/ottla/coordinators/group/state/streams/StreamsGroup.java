@@ -4,6 +4,7 @@ import io.ottla.coordinators.group.state.assignor.TopicsView;
 import io.ottla.coordinators.group.state.consumer.Deadlines;
 import io.ottla.coordinators.group.state.consumer.MemberState;
 import io.ottla.coordinators.group.state.consumer.MetadataWatch;
+import io.ottla.coordinators.runtime.state.CoordinatorRecord;
 import io.ottla.coordinators.runtime.state.Moment;
 import io.ottla.coordinators.runtime.state.Outcome;
 import java.util.ArrayList;
@@ -219,6 +220,20 @@ public final class StreamsGroup {
         out.write(new StreamsRecord.Assigned(id, memberId, Optional.empty()));
         out.write(new StreamsRecord.Targeted(id, memberId, Optional.empty()));
         out.write(new StreamsRecord.Joined(id, memberId, Optional.empty()));
+    }
+
+    /** Adds the records that restore the group, and returns true, if nothing is left of its members. */
+    public boolean rest(List<CoordinatorRecord> records) {
+        if (exists) {
+            records.add(new StreamsRecord.GroupEpoch(id, Optional.of(epoch)));
+        }
+        if (!computed.equals(NEVER)) {
+            records.add(new StreamsRecord.TargetEpoch(id, Optional.of(computed)));
+        }
+        if (!topology.equals(Topology.NONE)) {
+            records.add(new StreamsRecord.TopologySet(id, Optional.of(topology)));
+        }
+        return roster.isEmpty();
     }
 
     /** Writes the records that delete the group, which has no members. */

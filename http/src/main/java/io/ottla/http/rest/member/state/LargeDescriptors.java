@@ -1,5 +1,7 @@
 package io.ottla.http.rest.member.state;
 
+import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapShare;
 import io.ottla.limits.Shares;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +21,7 @@ public final class LargeDescriptors {
     /** So many bytes of JSON. */
     public LargeDescriptors(long limitBytes) {
         shares = new Shares(limitBytes);
+        HeapAccount.OF_PROCESS.work().watch(HeapShare.REST_SUBSCRIPTIONS, limitBytes, shares, Shares::total);
     }
 
     /** A descriptor was read from the log. */

@@ -1,0 +1,237 @@
+package io.ottla.limits;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one account of a heap (safety rule P2). It counts the held {@linkplain HeapShare shares} by {@link Holder}, and divides the heap
+ * among them by one rule of {@link Fairness}. Work and caches get what they leave. Thread-safe.
+ *
+ * <pre>
+ *   7/16 of the heap is held   logs begin to forget idle producers
+ *   1/2                        the node warns
+ *   5/8                        the heap is short: only holders of little get new things
+ *   3/4                        the heap is full: nobody gets new things
+ *   13/16                      the heap is overrun: shards are unloaded, and followers forget active producers
+ *   7/8, work included         work gets less than its fractions
+ * </pre>
+ *
+ * <p>The serial collector keeps a third of the heap for young objects, so holding much more than 5/8 makes it pause all the time.
+ */
+public final class HeapAccount {
+    /** All nodes of a process have one heap, so they have one account. */
+    public static final HeapAccount OF_PROCESS =
+            new HeapAccount(Runtime.getRuntime().maxMemory());
+
+    /** What ends every refusal. */
+    public static final String REMEDY = "Delete what is unused, or raise the heap in OTTLA_HEAP_OPTS.";
+
+    private static final long NODE_BYTES = 24 << 20;
+    private static final int FREE_FOR_EACH = 8;
+
+    /** With so many holders, further prefixes count as one. Random names would otherwise have a holder each. */
+    private static final int MAX_HOLDERS = 2_048;
+
+    private static final long REFUSAL_LASTS_NANOS = 60_000_000_000L;
+
+    private final long heapBytes;
+    private final long sixteenth;
+    private final Fairness newThings;
+    private final Fairness existingThings;
+    private final Fairness storedThings;
+    private final Map<Holder, Holding> holdings = new HashMap<>();
+    private final Map<HeapShare, AtomicLong> byShare = new EnumMap<>(HeapShare.class);
+    private final Map<Tally, Consumer<Tally>> recounts = new ConcurrentHashMap<>();
+    private final WorkMeters work;
+    private volatile long held;
+    private volatile @Nullable Refusal lastRefusal;
+
+    /** What one holder has. */
+    public record Holding(Holder holder, long bytes) {}
+
+    private record Refusal(String what, long atNanos) {}
+
+    /** The account of an empty node with this heap. */
+    public HeapAccount(long heapBytes) {
+        this.heapBytes = heapBytes;
+        this.sixteenth = heapBytes / 16;
+        this.newThings = new Fairness(10 * sixteenth, 2 * sixteenth, FREE_FOR_EACH);
+        this.existingThings = new Fairness(11 * sixteenth, 2 * sixteenth, FREE_FOR_EACH);
+        this.storedThings = new Fairness(12 * sixteenth, sixteenth, FREE_FOR_EACH);
+        this.work = new WorkMeters(() -> 14 * sixteenth - present(), () -> newThings.limit() - present());
+        this.held = NODE_BYTES;
+        for (HeapShare share : HeapShare.values()) {
+            byShare.put(share, new AtomicLong(share == HeapShare.NODE ? NODE_BYTES : 0));
+        }
+    }
+
+    /** The size of the heap. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The meters of work and caches. */
+    public WorkMeters work() {
+        return work;
+    }
+
+    /** Like {@link Holder#of}, but many things share one instance. */
+    public synchronized Holder holder(HeapShare share, @Nullable String principal, String thing) {
+        Holder wanted = Holder.of(share, principal, thing);
+        if (!holdings.containsKey(wanted) && wanted.isPrefix() && holdings.size() >= MAX_HOLDERS) {
+            wanted = new Holder(share, "*");
+        }
+        Holding known = holdings.get(wanted);
+        return known == null ? wanted : known.holder();
+    }
+
+    /** The holder has this much more; less if it is negative. */
+    public synchronized void add(Holder holder, long bytes) {
+        holdings.compute(holder, (same, before) -> {
+            long after = bytes + (before == null ? 0 : before.bytes());
+            return after == 0 ? null : new Holding(before == null ? holder : before.holder(), after);
+        });
+        counter(holder.share()).addAndGet(bytes);
+        held = held + bytes;
+    }
+
+    /** Whether anybody may take this much. */
+    public boolean hasRoom(long bytes) {
+        return held + bytes <= newThings.limit();
+    }
+
+    /** Whether the holder may get a new thing of this size. What adds nothing always passes. */
+    public boolean admits(Holder holder, long bytes) {
+        return admits(newThings, holder, bytes);
+    }
+
+    /** Whether a thing that exists may grow, as when a member joins its group. That is refused later than a new thing. */
+    public boolean admitsGrowth(Holder holder, long bytes) {
+        return admits(existingThings, holder, bytes);
+    }
+
+    private boolean admits(Fairness rule, Holder holder, long bytes) {
+        return bytes <= 0
+                || held + bytes <= rule.limit()
+                || rule.admits(held, bytesOf(holder), bytes)
+                || refuse("more " + holder);
+    }
+
+    /** Whether the node may go on loading something that it has stored, of which it has counted this much so far. */
+    public boolean admitsLoad(String what, long loadedBytes) {
+        return storedThings.admits(present(), loadedBytes, 0) || refuse("to load " + what);
+    }
+
+    private boolean refuse(String what) {
+        lastRefusal = new Refusal(what, System.nanoTime());
+        return false;
+    }
+
+    /** Why a holder was refused, and what helps. */
+    public static String refusal(Holder holder) {
+        return "The node's heap is short, and the " + holder + " have their share of it. " + REMEDY;
+    }
+
+    /** What the holder has. */
+    public synchronized long bytesOf(Holder holder) {
+        Holding known = holdings.get(holder);
+        return known == null ? 0 : known.bytes();
+    }
+
+    /** What all held shares have, with what a failover would add. */
+    public long held() {
+        return held;
+    }
+
+    private long present() {
+        return held - counter(HeapShare.FAILOVER).get();
+    }
+
+    private AtomicLong counter(HeapShare share) {
+        return Objects.requireNonNull(byShare.get(share));
+    }
+
+    /** What the held shares may have before the first refusal. */
+    public long limit() {
+        return newThings.limit();
+    }
+
+    /** From 0 while nothing has to give way, to 1 when everything idle has to, and the node warns. */
+    public double pressure() {
+        return Math.max(0, Math.min(1, (double) (held - 7 * sixteenth) / sixteenth));
+    }
+
+    /** Whether the node warns. */
+    public boolean isCrowded() {
+        return held >= 8 * sixteenth;
+    }
+
+    /** Whether the node can keep what it cannot refuse. False only when it would otherwise run out of memory. */
+    public boolean canKeep(Holder holder) {
+        return !isOverrun() || refuse("to keep all " + holder);
+    }
+
+    /** Whether the node holds more than it would load. */
+    public boolean isOverrun() {
+        return present() > storedThings.limit() + storedThings.reserve();
+    }
+
+    /** What a share has now. */
+    public long used(HeapShare share) {
+        return share.kind() == HeapShare.Kind.HELD ? counter(share).get() : work.used(share);
+    }
+
+    /** What a share may have while the others stay as they are. */
+    public long limit(HeapShare share) {
+        return share.kind() == HeapShare.Kind.HELD
+                ? Math.max(0, used(share) + limit() - held)
+                : work.limit(share).orElse(share.of(heapBytes));
+    }
+
+    /** The users, prefixes and topics that hold most. */
+    public synchronized List<Holding> largest(int count) {
+        return holdings.values().stream()
+                .filter(holding -> holding.holder().share() != HeapShare.FAILOVER)
+                .sorted(Comparator.comparingLong(Holding::bytes).reversed())
+                .limit(count)
+                .toList();
+    }
+
+    /** What the account has refused last, if that was within a minute. */
+    public Optional<String> recentRefusal() {
+        return Optional.ofNullable(lastRefusal)
+                .filter(refusal -> System.nanoTime() - refusal.atNanos() < REFUSAL_LASTS_NANOS)
+                .map(Refusal::what);
+    }
+
+    /** An empty tally. */
+    public Tally tally() {
+        return new Tally(this);
+    }
+
+    /** An empty tally that {@code recount} keeps current until it is closed. {@code recount} runs on any thread, and must not block. */
+    public Tally tally(Consumer<Tally> recount) {
+        Tally tally = new Tally(this);
+        recounts.put(tally, recount);
+        return tally;
+    }
+
+    void forget(Tally tally) {
+        recounts.remove(tally);
+    }
+
+    /** Recounts the tallies, and trims the caches. A node calls this every second. */
+    public void tend() {
+        recounts.forEach((tally, recount) -> recount.accept(tally));
+        work.trimCaches();
+    }
+}
