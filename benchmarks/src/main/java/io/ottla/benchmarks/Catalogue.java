@@ -19,6 +19,7 @@ import io.ottla.benchmarks.connect.ConnectBench;
 import io.ottla.benchmarks.console.ConsoleBench;
 import io.ottla.benchmarks.growth.FourthNode;
 import io.ottla.benchmarks.growth.Growth;
+import io.ottla.benchmarks.growth.HeldHeap;
 import io.ottla.benchmarks.growth.MetadataScale;
 import io.ottla.benchmarks.growth.Scale;
 import io.ottla.benchmarks.mirror.MirrorBench;
@@ -63,6 +64,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("growth-groups", Growth::groups);
         ALL.put("growth-bytes", WarmBenchmarks::recordSizes);
         ALL.put("growth-metadata", MetadataScale::measure);
+        ALL.put("held-heap", HeldHeap::measure);
         ALL.put("scale", Scale::measure);
         ALL.put("rest", RestBench::measure);
         ALL.put("http-queues", HttpQueues::measure);
