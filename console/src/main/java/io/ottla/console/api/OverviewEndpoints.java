@@ -21,7 +21,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Who calls, and how the cluster is doing. Nodes and traffic need DESCRIBE on the cluster. */
 record OverviewEndpoints(Backend backend) {
-    record Session(@Nullable String user, String clusterId, int nodeId, boolean secured) {}
+    record Session(
+            @Nullable String user,
+            String clusterId,
+            int nodeId,
+            boolean secured,
+            @Nullable String clusterName,
+            String clusterColour) {}
+
+    record ProblemList(
+            List<Diagnosis.Problem> problems, @Nullable String clusterName) {}
 
     record Overview(
             List<Diagnosis.Problem> problems,
@@ -57,7 +66,9 @@ record OverviewEndpoints(Backend backend) {
                 backend.getMonitored(
                                 "/problems",
                                 "List what is wrong",
-                                call -> Map.of("problems", new Problems(backend, call).list()))
+                                call -> new ProblemList(
+                                        new Problems(backend, call).list(),
+                                        backend.node().facts().label().name()))
                         .answering("ConsoleProblems")
                         .needs(Right.to(AclOperation.DESCRIBE, call -> AclResource.CLUSTER)));
     }
@@ -66,11 +77,14 @@ record OverviewEndpoints(Backend backend) {
         String user = call.caller().equals(Caller.ANONYMOUS)
                 ? null
                 : Caller.principal(call.caller()).replaceFirst("^User:", "");
+        ClusterFacts.Label label = backend.node().facts().label();
         return new Session(
                 user,
                 backend.node().clusterId(),
                 backend.node().peers().ownId(),
-                !call.rights().authority().equals(Rights.ALL.authority()));
+                !call.rights().authority().equals(Rights.ALL.authority()),
+                label.name(),
+                label.colour());
     }
 
     private Overview overview(Call call) {

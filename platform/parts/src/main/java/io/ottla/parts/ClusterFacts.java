@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a node knows about its cluster and itself. Nothing here is filtered by a caller's rights. */
 public interface ClusterFacts {
+    /** The cluster's name and colour, by this node's current settings. */
+    Label label();
+
     /** All registered nodes, by id. */
     List<Node> nodes();
 
@@ -30,6 +33,9 @@ public interface ClusterFacts {
 
     /** This node's counters. Some of them block. */
     BrokerStats stats();
+
+    /** How people tell this cluster from others. The name is null if it has none. */
+    record Label(@Nullable String name, String colour) {}
 
     /** A node. {@code downSinceMs} is when this node learned that it is fenced, and null while it serves. */
     record Node(

@@ -1,6 +1,7 @@
 package io.ottla.server.stats;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.journal.QuorumJournal;
 import io.ottla.actors.journal.state.QuorumDescription;
@@ -63,6 +64,16 @@ public final class NodeFacts implements ClusterFacts {
         fencedAtMs.keySet().retainAll(fenced);
         fenced.forEach(id -> fencedAtMs.putIfAbsent(id, System.currentTimeMillis()));
         broker.metadata().reached(image.sequenceNr() + 1, true).thenRun(this::noteFences);
+    }
+
+    @Override
+    public Label label() {
+        BrokerSettings settings = broker.settings().get();
+        return new Label(
+                settings.findString("ottla.cluster.name")
+                        .filter(name -> !name.isBlank())
+                        .orElse(null),
+                settings.getString("ottla.cluster.colour"));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.ottla.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.ottla.server.Node;
 import io.ottla.server.options.NodeOptions;
@@ -103,6 +104,43 @@ class SafeCommandsTest {
         assertThat(new CapturedCli().answering("asked\n", "group delete asked" + brokers))
                 .isZero();
         assertThat(cluster.run(0, "topic delete asked").err()).isEmpty();
+    }
+
+    @Test
+    void aNamedClusterIsNamedInDescriptionsPlansAndQuestions() throws Exception {
+        Node node = cluster.node();
+        CapturedCli.run(0, "profile add work -b " + node.kafka() + " --url " + node.httpUrl());
+        cluster.run(0, "topic create named");
+        cluster.run(0, "schema register named-value " + cluster.file("\"int\""));
+        assertThat(cluster.run(1, "setting set ottla.cluster.name=" + "x".repeat(41))
+                        .err())
+                .contains("40 characters");
+        assertThat(cluster.run(1, "setting set ottla.cluster.name=a\033b").err())
+                .contains("one line");
+        assertThat(cluster.run(1, "setting set ottla.cluster.colour=pink").err())
+                .contains("red, orange");
+        cluster.run(0, "setting set ottla.cluster.name=production ottla.cluster.colour=red");
+        try {
+            await().until(() -> cluster.run(0, "cluster describe").out().contains(")  production\n"));
+            assertThat(cluster.run(0, "cluster describe --json").out()).containsPattern("\"name\" ?: ?\"production\"");
+            assertThat(cluster.http("GET", "/console/api/session", "").toString())
+                    .contains("\"cluster_name\":\"production\"", "\"cluster_colour\":\"red\"");
+            assertThat(refused("topic delete named -b " + node.kafka()))
+                    .startsWith("The cluster is production, at " + node.kafka() + ".\n");
+            for (String command : List.of(
+                    "topic delete-records named --all --dry-run",
+                    "group reset named --topic named --to-earliest",
+                    "cluster health",
+                    "connect delete missing",
+                    "schema delete named-value")) {
+                CapturedCli run = new CapturedCli();
+                run.answering("", command + " --profile work");
+                assertThat(run.err()).as(command).contains("The cluster is production (profile work), at ");
+            }
+        } finally {
+            cluster.run(0, "setting unset ottla.cluster.name ottla.cluster.colour");
+            await().until(() -> !cluster.run(0, "cluster describe").out().contains("production"));
+        }
     }
 
     @Test

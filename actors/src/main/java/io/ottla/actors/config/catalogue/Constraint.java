@@ -30,6 +30,7 @@ public record Constraint(String text, ConfigDef.Validator validator) {
         return switch (text) {
             case "" -> (name, value) -> {};
             case "non-empty" -> new ConfigDef.NonEmptyString();
+            case "one line of up to 40 characters" -> Validators::label;
             case "pattern" -> Validators::pattern;
             case "broker ids" -> Validators::brokerIds;
             case "throttled replicas" -> Validators::throttledReplicas;

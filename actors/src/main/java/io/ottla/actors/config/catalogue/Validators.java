@@ -99,4 +99,11 @@ final class Validators {
             return false;
         }
     }
+
+    /** A name that fits a heading and cannot control a terminal. */
+    static void label(String name, Object value) {
+        if (!String.valueOf(value).matches("[^\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]{0,40}")) {
+            throw new ConfigException(name + " must be one line of up to 40 characters");
+        }
+    }
 }

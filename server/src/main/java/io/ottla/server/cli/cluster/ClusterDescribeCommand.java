@@ -2,6 +2,7 @@ package io.ottla.server.cli.cluster;
 
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.cli.command.Await;
+import io.ottla.server.cli.options.ClusterName;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
@@ -36,12 +37,13 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         this.console = console;
     }
 
-    /** The cluster; the controller is absent while there is none. */
+    /** The cluster; the controller and the name are absent while there is none. */
     record Cluster(
             String clusterId,
             @Nullable Integer controller,
             List<Broker> brokers,
-            List<Brokerless> nodesWithoutBroker) {}
+            List<Brokerless> nodesWithoutBroker,
+            @Nullable String name) {}
 
     /** A registered node without a broker; its state is up or down. */
     record Brokerless(int id, String host, List<String> roles, String state) {}
@@ -65,7 +67,12 @@ final class ClusterDescribeCommand implements Callable<Integer> {
                     .map(node -> new Broker(node.id(), node.host(), node.port(), node.rack(), state(node, drained)))
                     .toList();
             Integer controllerId = controller == null || controller.isEmpty() ? null : controller.id();
-            Cluster found = new Cluster(Await.result(result.clusterId()), controllerId, brokers, brokerless(admin));
+            Cluster found = new Cluster(
+                    Await.result(result.clusterId()),
+                    controllerId,
+                    brokers,
+                    brokerless(admin),
+                    ClusterName.askBrokers(admin).orElse(null));
             output.print(console.out(), found, out -> print(out, found));
         }
         return 0;
@@ -87,7 +94,8 @@ final class ClusterDescribeCommand implements Callable<Integer> {
     }
 
     private static void print(PrintStream out, Cluster cluster) {
-        out.println("cluster " + cluster.clusterId() + "  (controller " + Words.orDash(cluster.controller()) + ")");
+        out.println("cluster " + cluster.clusterId() + "  (controller " + Words.orDash(cluster.controller()) + ")"
+                + (cluster.name() == null ? "" : "  " + cluster.name()));
         Table table = new Table("BROKER", "ADDRESS", "RACK", "STATE");
         cluster.brokers()
                 .forEach(broker -> table.row(

@@ -2,6 +2,7 @@ package io.ottla.server.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.server.cli.command.CommandFailure;
+import io.ottla.server.cli.options.ClusterName;
 import io.ottla.server.cli.options.ConnectOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
@@ -29,24 +30,26 @@ final class ClusterHealthCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode problems = problems();
+        JsonNode answer = ask();
+        JsonNode problems = answer.path("problems");
+        ClusterName.in(answer)
+                .ifPresent(name -> console.err().println(api.name().called(name).sentence()));
         output.print(console.out(), problems, out -> print(out, problems));
         return problems.isEmpty() ? 0 : 1;
     }
 
-    private JsonNode problems() {
+    private JsonNode ask() {
         String advice = "this HTTP port has no list of problems; name a node with the role console in --url";
-        JsonNode problems;
+        JsonNode answer;
         try {
-            problems =
-                    api.send("console API", "GET", "/console/api/problems", "").path("problems");
+            answer = api.send("console API", "GET", "/console/api/problems", "");
         } catch (CommandFailure e) {
             throw String.valueOf(e.getMessage()).contains("(404)") ? new CommandFailure(advice, e) : e;
         }
-        if (!problems.isArray()) {
+        if (!answer.path("problems").isArray()) {
             throw new CommandFailure(advice);
         }
-        return problems;
+        return answer;
     }
 
     private static void print(PrintStream out, JsonNode problems) {

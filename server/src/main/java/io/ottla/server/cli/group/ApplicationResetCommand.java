@@ -101,6 +101,7 @@ public final class ApplicationResetCommand implements Callable<Integer> {
             plan.warnings().forEach(console.err()::println);
             plan.obstacles().forEach(console.err()::println);
             if (!execute) {
+                cluster.name().announce(console);
                 console.err().println("Nothing was changed; add --execute to reset the application.");
             } else if (plan.obstacles().isEmpty()) {
                 apply(admin, group, outcome);

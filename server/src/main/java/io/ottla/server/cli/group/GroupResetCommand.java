@@ -108,11 +108,11 @@ final class GroupResetCommand implements Callable<Integer> {
                 console.err().println(Times.understood(time.instant()));
             }
             plan.warnings().forEach(console.err()::println);
+            cluster.name().announce(console);
             if (execute) {
                 if (plan.denial().isPresent()) {
                     throw Groups.denied();
                 }
-                cluster.name().announce(console);
                 Map<TopicPartition, @Nullable Long> next = new LinkedHashMap<>();
                 moves.forEach(move -> next.put(move.topicPartition(), move.newOffset()));
                 UndoFile.before(admin, positions, next)

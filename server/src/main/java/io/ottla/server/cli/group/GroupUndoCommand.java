@@ -83,11 +83,11 @@ final class GroupUndoCommand implements Callable<Integer> {
             boolean moved = warnOfMoves(undo, positions);
             Optional<String> denial = GroupReset.denial(admin, next.keySet());
             denial.ifPresent(console.err()::println);
+            cluster.name().announce(console);
             if (execute) {
                 if (denial.isPresent()) {
                     throw Groups.denied();
                 }
-                cluster.name().announce(console);
                 if (moved || undoFile != null) {
                     Path beside = file.resolveSibling(UndoFile.named(undo.group() + "-moved"));
                     UndoFile.before(admin, positions, next)

@@ -45,7 +45,12 @@ public final class ClusterOptions {
 
     /** The cluster of these brokers. */
     public ClusterName name() {
-        return new ClusterName(credentials.profile().filter(name -> credentials.fitsProfile(bootstrap())), bootstrap());
+        return new ClusterName(
+                credentials.profile().filter(name -> credentials.fitsProfile(bootstrap())), bootstrap(), () -> {
+                    try (Admin admin = admin()) {
+                        return ClusterName.askBrokers(admin);
+                    }
+                });
     }
 
     /** The settings that a new profile keeps: those of the options alone, without the environment's. */

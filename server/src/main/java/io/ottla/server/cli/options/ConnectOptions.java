@@ -39,7 +39,10 @@ public final class ConnectOptions {
 
     /** The cluster of that port. */
     public ClusterName name() {
-        return new ClusterName(credentials.profile().filter(name -> port.typed().isEmpty()), address());
+        return new ClusterName(
+                credentials.profile().filter(name -> port.typed().isEmpty()),
+                address(),
+                () -> ClusterName.in(get(ClusterName.SESSION)));
     }
 
     private String address() {

@@ -65,7 +65,9 @@ public final class RegistryAddress {
 
     ClusterName name(CredentialOptions credentials) {
         return new ClusterName(
-                credentials.profile().filter(name -> registry == null), url(credentials, credentials.brokers()));
+                credentials.profile().filter(name -> registry == null),
+                url(credentials, credentials.brokers()),
+                () -> ClusterName.in(send(credentials, credentials.brokers(), open -> open.get(ClusterName.SESSION))));
     }
 
     /** Asks the registry that belongs to these brokers. */

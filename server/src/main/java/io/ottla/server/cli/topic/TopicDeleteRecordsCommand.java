@@ -91,6 +91,7 @@ final class TopicDeleteRecordsCommand implements Callable<Integer> {
                             .orElse("")
                     + plan.loss();
             if (dryRun || plan.cuts().isEmpty()) {
+                cluster.name().announce(console);
                 console.err().println(loss + " Nothing was changed.");
             } else {
                 confirmation.require(console, cluster.name(), loss, name);
