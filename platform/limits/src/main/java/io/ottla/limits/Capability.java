@@ -51,7 +51,11 @@ public enum Capability {
     /** A log's notes are one file, and none of its files has a temporary name. Older versions would not read them. */
     LOG_NOTES(5),
     /** The receipt of a lease is signed for its user alone. Older versions verify it with the caller's groups. */
-    USER_RECEIPTS(5);
+    USER_RECEIPTS(5),
+    /** A node has several fetch sessions with a leader's node. Older versions close the first when the second opens. */
+    LEADER_STREAMS(5),
+    /** The write-ahead log has more than two files. Older versions would not replay them. */
+    WRITE_AHEAD_LANES(5);
 
     private final int level;
 

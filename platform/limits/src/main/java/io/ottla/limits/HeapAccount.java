@@ -2,7 +2,6 @@ package io.ottla.limits;
 
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,15 +47,31 @@ public final class HeapAccount {
     private final Fairness newThings;
     private final Fairness existingThings;
     private final Fairness storedThings;
-    private final Map<Holder, Holding> holdings = new HashMap<>();
+    private final Map<Holder, Balance> holdings = new ConcurrentHashMap<>();
     private final Map<HeapShare, AtomicLong> byShare = new EnumMap<>(HeapShare.class);
     private final Map<Tally, Consumer<Tally>> recounts = new ConcurrentHashMap<>();
     private final WorkMeters work;
-    private volatile long held;
+    private final AtomicLong held = new AtomicLong(NODE_BYTES);
     private volatile @Nullable Refusal lastRefusal;
 
     /** What one holder has. */
     public record Holding(Holder holder, long bytes) {}
+
+    /** A holder's bytes. A balance that has come back to 0 is closed for good, and leaves the map. */
+    private record Balance(Holder holder, AtomicLong bytes) {
+
+        private static final long CLOSED = Long.MIN_VALUE;
+
+        /** Returns what it had before. */
+        long add(long more) {
+            return bytes.getAndUpdate(had -> had == CLOSED || had + more == 0 ? CLOSED : had + more);
+        }
+
+        long get() {
+            long has = bytes.get();
+            return has == CLOSED ? 0 : has;
+        }
+    }
 
     private record Refusal(String what, long atNanos) {}
 
@@ -68,7 +83,6 @@ public final class HeapAccount {
         this.existingThings = new Fairness(11 * sixteenth, 2 * sixteenth, FREE_FOR_EACH);
         this.storedThings = new Fairness(12 * sixteenth, sixteenth, FREE_FOR_EACH);
         this.work = new WorkMeters(() -> 14 * sixteenth - present(), () -> newThings.limit() - present());
-        this.held = NODE_BYTES;
         for (HeapShare share : HeapShare.values()) {
             byShare.put(share, new AtomicLong(share == HeapShare.NODE ? NODE_BYTES : 0));
         }
@@ -85,28 +99,35 @@ public final class HeapAccount {
     }
 
     /** Like {@link Holder#of}, but many things share one instance. */
-    public synchronized Holder holder(HeapShare share, @Nullable String principal, String thing) {
+    public Holder holder(HeapShare share, @Nullable String principal, String thing) {
         Holder wanted = Holder.of(share, principal, thing);
         if (!holdings.containsKey(wanted) && wanted.isPrefix() && holdings.size() >= MAX_HOLDERS) {
             wanted = new Holder(share, "*");
         }
-        Holding known = holdings.get(wanted);
+        Balance known = holdings.get(wanted);
         return known == null ? wanted : known.holder();
     }
 
-    /** The holder has this much more; less if it is negative. */
-    public synchronized void add(Holder holder, long bytes) {
-        holdings.compute(holder, (same, before) -> {
-            long after = bytes + (before == null ? 0 : before.bytes());
-            return after == 0 ? null : new Holding(before == null ? holder : before.holder(), after);
-        });
+    /** The holder has this much more; less if it is negative. Appends and commits call this, so it takes no lock. */
+    public void add(Holder holder, long bytes) {
+        long had = Balance.CLOSED;
+        while (had == Balance.CLOSED) {
+            Balance balance = holdings.get(holder);
+            if (balance == null) {
+                balance = holdings.computeIfAbsent(holder, first -> new Balance(first, new AtomicLong()));
+            }
+            had = balance.add(bytes);
+            if (had == Balance.CLOSED || had + bytes == 0) {
+                holdings.remove(holder, balance);
+            }
+        }
         counter(holder.share()).addAndGet(bytes);
-        held = held + bytes;
+        held.addAndGet(bytes);
     }
 
     /** Whether anybody may take this much. */
     public boolean hasRoom(long bytes) {
-        return held + bytes <= newThings.limit();
+        return held() + bytes <= newThings.limit();
     }
 
     /** Whether the holder may get a new thing of this size. What adds nothing always passes. */
@@ -121,8 +142,8 @@ public final class HeapAccount {
 
     private boolean admits(Fairness rule, Holder holder, long bytes) {
         return bytes <= 0
-                || held + bytes <= rule.limit()
-                || rule.admits(held, bytesOf(holder), bytes)
+                || held() + bytes <= rule.limit()
+                || rule.admits(held(), bytesOf(holder), bytes)
                 || refuse("more " + holder);
     }
 
@@ -142,18 +163,18 @@ public final class HeapAccount {
     }
 
     /** What the holder has. */
-    public synchronized long bytesOf(Holder holder) {
-        Holding known = holdings.get(holder);
-        return known == null ? 0 : known.bytes();
+    public long bytesOf(Holder holder) {
+        Balance known = holdings.get(holder);
+        return known == null ? 0 : known.get();
     }
 
     /** What all held shares have, with what a failover would add. */
     public long held() {
-        return held;
+        return held.get();
     }
 
     private long present() {
-        return held - counter(HeapShare.FAILOVER).get();
+        return held() - counter(HeapShare.FAILOVER).get();
     }
 
     private AtomicLong counter(HeapShare share) {
@@ -167,12 +188,12 @@ public final class HeapAccount {
 
     /** From 0 while nothing has to give way, to 1 when everything idle has to, and the node warns. */
     public double pressure() {
-        return Math.max(0, Math.min(1, (double) (held - 7 * sixteenth) / sixteenth));
+        return Math.max(0, Math.min(1, (double) (held() - 7 * sixteenth) / sixteenth));
     }
 
     /** Whether the node warns. */
     public boolean isCrowded() {
-        return held >= 8 * sixteenth;
+        return held() >= 8 * sixteenth;
     }
 
     /** Whether the node can keep what it cannot refuse. False only when it would otherwise run out of memory. */
@@ -193,13 +214,14 @@ public final class HeapAccount {
     /** What a share may have while the others stay as they are. */
     public long limit(HeapShare share) {
         return share.kind() == HeapShare.Kind.HELD
-                ? Math.max(0, used(share) + limit() - held)
+                ? Math.max(0, used(share) + limit() - held())
                 : work.limit(share).orElse(share.of(heapBytes));
     }
 
     /** The users, prefixes and topics that hold most. */
-    public synchronized List<Holding> largest(int count) {
+    public List<Holding> largest(int count) {
         return holdings.values().stream()
+                .map(balance -> new Holding(balance.holder(), balance.get()))
                 .filter(holding -> holding.holder().share() != HeapShare.FAILOVER)
                 .sorted(Comparator.comparingLong(Holding::bytes).reversed())
                 .limit(count)

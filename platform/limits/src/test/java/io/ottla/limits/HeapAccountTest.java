@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -172,5 +174,29 @@ class HeapAccountTest {
         }
 
         assertThat(heap.largest(Integer.MAX_VALUE)).hasSizeLessThan(2_100);
+    }
+
+    @Test
+    void threadsThatAddAndReleaseAtOnceLoseNoByte() {
+        HeapAccount account = new HeapAccount(1L << 30);
+        long empty = account.held();
+        Holder holder = new Holder(HeapShare.PRODUCERS, "orders");
+        List<CompletableFuture<Void>> threads = Stream.generate(() -> CompletableFuture.runAsync(
+                        () -> {
+                            for (int i = 0; i < 200_000; i++) {
+                                account.add(holder, 128);
+                                account.add(holder, -128);
+                            }
+                            account.add(holder, 5);
+                        },
+                        task -> new Thread(task).start()))
+                .limit(4)
+                .toList();
+        threads.forEach(CompletableFuture::join);
+
+        assertThat(account.largest(9)).containsExactly(new HeapAccount.Holding(holder, 20));
+        account.add(holder, -20);
+        assertThat(account.largest(9)).isEmpty();
+        assertThat(account.held()).isEqualTo(empty);
     }
 }
