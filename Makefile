@@ -56,8 +56,8 @@ streams-oracle:  ## the same on brokers, through restarts, pauses, kills and swa
 multi-node:      ## the process tests of `make long`, IT=Name for some of them, ROUNDS=n for more rounds
 	$(PROCESSES) -Dottla.long=true $(if $(IT),-Dit.test='$(IT)') $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS))
 
-faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true, MIXED=true
-	$(PROCESSES) -Dit.test=FaultRunIT -Dottla.long=$(or $(LONG),true) -Dottla.secured=$(or $(SECURED),false) $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) \
+faults:          ## seeded faults of processes, networks and disks under load: ROUNDS=n, SEED=n, NODES=5, ACTS=pause,move-all, LOADS=queue, SECURED=true, MIXED=true, CORES=32
+	$(if $(CORES),OTTLA_NODE_OPTS=-XX:ActiveProcessorCount=$(CORES)) $(PROCESSES) -Dit.test=FaultRunIT -Dottla.long=$(or $(LONG),true) -Dottla.secured=$(or $(SECURED),false) $(if $(ROUNDS),-Dottla.crash.rounds=$(ROUNDS)) \
 	  $(if $(SEED),-Dottla.seed=$(SEED)) $(if $(NODES),-Dottla.nodes=$(NODES)) $(if $(ACTS),-Dottla.acts=$(ACTS)) $(if $(LOADS),-Dottla.loads=$(LOADS)) \
 	  $(if $(MIXED),-Dottla.mixed=$(MIXED)) $(if $(EASED),-Dottla.eased=$(EASED))
 

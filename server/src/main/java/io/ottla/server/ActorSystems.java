@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.node.NodeConfig;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -43,6 +44,7 @@ final class ActorSystems {
      */
     static CompletableFuture<ActorSystem<Void>> start(
             NodeOptions options,
+            NodeThreads threads,
             FoundFolders folders,
             Optional<ClusterTls> tls,
             RequestMetrics metrics,
@@ -52,7 +54,7 @@ final class ActorSystems {
         Thread starter = new Thread(
                 () -> {
                     try {
-                        result.complete(create(options, folders, tls, metrics, withKey, brokerless));
+                        result.complete(create(options, threads, folders, tls, metrics, withKey, brokerless));
                     } catch (Throwable failure) {
                         result.completeExceptionally(failure);
                     }
@@ -64,6 +66,7 @@ final class ActorSystems {
 
     private static ActorSystem<Void> create(
             NodeOptions options,
+            NodeThreads threads,
             FoundFolders folders,
             Optional<ClusterTls> tls,
             RequestMetrics metrics,
@@ -78,6 +81,7 @@ final class ActorSystems {
                             folders.logDirs().size())
                     // The node formats its folders itself, when it knows what cluster they are for.
                     .withValue("ottla.journal.format-alone", ConfigValueFactory.fromAnyRef(false));
+            config = NodeConfig.sized(config, folders.logDirs().size(), threads);
             if (brokerless) {
                 config = config.withValue("akka.cluster.roles", ConfigValueFactory.fromIterable(List.of()));
             }

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.courier.Silence;
 import io.ottla.actors.health.Warnings;
@@ -110,8 +111,8 @@ final class NodeStartup {
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
         PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
         // The actor system and the folders are the two slow parts, and need nothing of each other.
-        CompletableFuture<ActorSystem<Void>> starting =
-                ActorSystems.start(options, found, tls, metrics, checksCallers(), isBrokerless());
+        CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(
+                options, NodeThreads.of(settings.broker()), found, tls, metrics, checksCallers(), isBrokerless());
         resources.add(() -> ActorSystems.stop(starting, last.get()));
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));

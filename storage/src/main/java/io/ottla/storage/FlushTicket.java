@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -87,12 +88,17 @@ public final class FlushTicket {
         return part;
     }
 
-    /** Whether the ticket shares one fsync of the {@link WriteAheadLog} with other tickets. Force such tickets on one thread. */
+    /** Whether the ticket shares one fsync of the {@link WriteAheadLog} with other tickets. */
     public boolean isWrittenAhead() {
         return entry() != null;
     }
 
-    private WriteAheadLog.@Nullable Entry entry() {
+    /** The lane of a ticket that is written ahead. Force the tickets of a lane on one thread. */
+    public int lane() {
+        return Objects.requireNonNull(entry()).lane();
+    }
+
+    private WriteAheadLane.@Nullable Entry entry() {
         return part == null ? null : part.entry();
     }
 
@@ -146,7 +152,7 @@ public final class FlushTicket {
 
     private void forceAll() {
         try {
-            WriteAheadLog.Entry entry = entry();
+            WriteAheadLane.Entry entry = entry();
             if (entry != null && entry.commit()) {
                 return;
             }

@@ -72,10 +72,12 @@ final class LogNotes {
         isMigrated = exists(NAME);
         hasOldFiles = OLD_NAMES.stream().anyMatch(this::exists);
         Content lasting = isMigrated ? parse(NAME) : Content.EMPTY;
-        content = new Content(
-                exists(OLD_SEGMENTS) ? parse(OLD_SEGMENTS).segments() : lasting.segments(),
-                exists(OLD_GAPS) ? readOldGaps() : lasting.gaps(),
-                exists(OLD_CUT) || lasting.hasCut());
+        content = !hasOldFiles
+                ? lasting
+                : new Content(
+                        exists(OLD_SEGMENTS) ? parse(OLD_SEGMENTS).segments() : lasting.segments(),
+                        exists(OLD_GAPS) ? readOldGaps() : lasting.gaps(),
+                        exists(OLD_CUT) || lasting.hasCut());
     }
 
     /** The segment notes; empty for a log from Kafka or an older version, and for one that has never had a second segment. */

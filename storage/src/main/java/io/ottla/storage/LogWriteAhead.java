@@ -28,7 +28,7 @@ final class LogWriteAhead {
      * @param bytes the segment's size when the flush was prepared
      * @param entry null if the flush fsyncs the segment itself
      */
-    record Part(SegmentStamp stamp, int bytes, WriteAheadLog.@Nullable Entry entry) {}
+    record Part(SegmentStamp stamp, int bytes, WriteAheadLane.@Nullable Entry entry) {}
 
     LogWriteAhead(LogContext context, Path directory) {
         this.context = context;
@@ -37,7 +37,7 @@ final class LogWriteAhead {
 
     /** Gives the active segment a stamp if the log has none. Returns whether a stamp's name is not durable yet. */
     boolean stamp(Segment active) throws IOException {
-        if (stamp == null && context.writeAhead().takesEntries()) {
+        if (stamp == null && context.writeAhead().lane().takesEntries()) {
             try {
                 stamp = SegmentStamp.create(context, directory, active);
                 durableBytes = UNKNOWN;
@@ -62,10 +62,9 @@ final class LogWriteAhead {
             return null;
         }
         int length = active.size() - durableBytes;
-        boolean enters = onlyRecords
-                && length <= WriteAheadLog.MAX_ENTRY_BYTES
-                && context.writeAhead().takesEntries();
-        return new Part(stamp, active.size(), enters ? context.writeAhead().add(stamp, durableBytes, length) : null);
+        WriteAheadLane lane = context.writeAhead().lane();
+        boolean enters = onlyRecords && length <= WriteAheadLog.MAX_ENTRY_BYTES && lane.takesEntries();
+        return new Part(stamp, active.size(), enters ? lane.add(stamp, durableBytes, length) : null);
     }
 
     /** Records a completed flush that was prepared after the last truncation, and deletes a stamp that is no longer needed. */

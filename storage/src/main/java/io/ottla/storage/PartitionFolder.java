@@ -40,6 +40,7 @@ public final class PartitionFolder {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final int MAX_NAME = 255;
     private static final String DIGITS = "\\d{1,9}";
+    private static final Pattern NUMBER = Pattern.compile(DIGITS);
 
     private PartitionFolder() {}
 
@@ -120,7 +121,7 @@ public final class PartitionFolder {
     /** The partition that a folder of this name holds. */
     public static Optional<TopicPartition> parse(String name) {
         int dash = name.lastIndexOf('-');
-        if (dash <= 0 || !name.substring(dash + 1).matches(DIGITS)) {
+        if (dash <= 0 || !NUMBER.matcher(name.substring(dash + 1)).matches()) {
             return Optional.empty();
         }
         return Optional.of(new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1))));

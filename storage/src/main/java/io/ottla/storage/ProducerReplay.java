@@ -220,8 +220,8 @@ final class ProducerReplay {
 
     /** The offsets of the snapshot files, newest first. */
     private List<Long> snapshots() throws IOException {
-        return context.disk().list(directory).stream()
-                .map(entry -> SegmentFiles.offset(entry.name(), SegmentFiles.SNAPSHOT))
+        return context.disk().names(directory).stream()
+                .map(name -> SegmentFiles.offset(name, SegmentFiles.SNAPSHOT))
                 .filter(offset -> offset.isPresent())
                 .map(offset -> offset.getAsLong())
                 .sorted(Comparator.reverseOrder())

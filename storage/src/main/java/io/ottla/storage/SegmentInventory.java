@@ -35,9 +35,13 @@ final class SegmentInventory {
     }
 
     static SegmentInventory read(LogContext context, Path directory) throws IOException {
-        new SwapRecovery(context.disk(), directory).run();
+        List<DirectoryEntry> files = SegmentFiles.list(context.disk(), directory);
+        if (files.stream().map(DirectoryEntry::name).anyMatch(SwapRecovery::isOfCompaction)) {
+            new SwapRecovery(context.disk(), directory).run();
+            files = SegmentFiles.list(context.disk(), directory);
+        }
         SegmentInventory inventory = new SegmentInventory(context, directory);
-        for (DirectoryEntry entry : SegmentFiles.list(context.disk(), directory)) {
+        for (DirectoryEntry entry : files) {
             boolean temporary =
                     entry.name().endsWith(AtomicFile.TEMPORARY) && !LogNotes.OLD_NAMES.contains(entry.name());
             Optional<SegmentStamp.Found> stamp = SegmentStamp.parse(directory, entry.name());

@@ -24,6 +24,10 @@ final class SwapRecovery {
         this.directory = directory;
     }
 
+    static boolean isOfCompaction(String name) {
+        return name.endsWith(SegmentFiles.CLEANED) || name.endsWith(SegmentFiles.SWAP);
+    }
+
     /** Leaves no file of a compaction in the folder. */
     void run() throws IOException {
         Set<Long> finished = new TreeSet<>();
@@ -38,7 +42,7 @@ final class SwapRecovery {
         }
         for (String name : names) {
             // The files of the finished swaps already have their final names.
-            if (name.endsWith(SegmentFiles.CLEANED) || name.endsWith(SegmentFiles.SWAP)) {
+            if (isOfCompaction(name)) {
                 disk.delete(directory.resolve(name));
             }
         }

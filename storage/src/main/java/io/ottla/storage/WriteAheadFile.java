@@ -10,10 +10,11 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two files of a {@link WriteAheadLog}. It grows once, and is then overwritten from its start: an fsync that changes no size
+ * One of the two files of a {@link WriteAheadLane}. It grows once, and is then overwritten from its start: an fsync that changes no size
  * takes half the time. Used by one thread at a time.
  */
 final class WriteAheadFile {
@@ -38,7 +39,9 @@ final class WriteAheadFile {
     }
 
     static List<Path> paths(Path root) {
-        return List.of(root.resolve("write-ahead-0"), root.resolve("write-ahead-1"));
+        return IntStream.range(0, 2 * WriteAheadLog.MAX_LANES)
+                .mapToObj(number -> root.resolve("write-ahead-" + number))
+                .toList();
     }
 
     int position() {

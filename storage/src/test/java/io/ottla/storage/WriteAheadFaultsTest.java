@@ -94,7 +94,7 @@ class WriteAheadFaultsTest {
     void noRoundFollowsAFailedFsync() {
         DurableLogs durable = started(disk, 40);
         refuse(FileAccess.FORCE, "write-ahead-0", "Input/output error");
-        durable.logs.forEach(log -> Fixture.append(log, batchWith(WriteAheadLog.ROUND_BYTES / 20)));
+        durable.logs.forEach(log -> Fixture.append(log, batchWith(WriteAheadLane.ROUND_BYTES / 20)));
 
         assertThat(durable.logs.stream().map(log -> log.prepareDueFlush(NOW)).toList())
                 .allSatisfy(ticket -> assertThatThrownBy(ticket::force).matches(durable.directory::isFailedBy));

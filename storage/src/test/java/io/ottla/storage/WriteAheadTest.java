@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
@@ -61,6 +63,23 @@ class WriteAheadTest {
                 .forEach(number -> assertThat(after.values(number)).containsExactly("0=first", "1=second"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "128, 1", "129, 2", "1000, 4"})
+    void onlyABacklogTakesFurtherLanes(int logs, int files) {
+        DurableLogs durable = started(disk, logs);
+        durable.directory.writeAhead().widen(WriteAheadLog.MAX_LANES, WriteAheadLog.BACKLOG);
+
+        assertThat(durable.write("second")).isEqualTo(logs);
+        Collections.reverse(durable.logs);
+        assertThat(durable.write("third")).isEqualTo(logs);
+
+        assertThat(WriteAheadFile.paths(ROOT)).filteredOn(disk::exists).hasSize(files);
+        DurableLogs after = afterPowerFailure(disk, logs);
+        IntStream.range(0, logs)
+                .forEach(number -> assertThat(after.values(number)).containsExactly("0=first", "1=second", "2=third"));
+        assertThat(ownFiles()).isEmpty();
+    }
+
     @Test
     void isNotUsedBeforeItIsStarted() {
         PartitionLog log = Fixture.open(Fixture.directory(disk), DURABLE);
@@ -83,7 +102,7 @@ class WriteAheadTest {
         int overhead = batchWith(bytes).sizeInBytes() - bytes;
         durable.logs.forEach(log -> Fixture.append(log, batchWith(bytes - overhead)));
 
-        assertThat(40 * bytes).isGreaterThan(2 * WriteAheadLog.ROUND_BYTES);
+        assertThat(40 * bytes).isGreaterThan(2 * WriteAheadLane.ROUND_BYTES);
         assertThat(durable.flush()).isEqualTo(beyondLimit > 0 ? 0 : 40);
         assertThat(afterPowerFailure(disk, 40).logs).allMatch(log -> log.view().logEndOffset() == 2);
     }
@@ -100,7 +119,10 @@ class WriteAheadTest {
             assertThat(durable.write("w" + count)).isEqualTo(3);
         }
 
-        assertThat(WriteAheadFile.paths(ROOT)).allMatch(file -> disk.content(file).length <= SMALL_FILE);
+        assertThat(WriteAheadFile.paths(ROOT))
+                .filteredOn(disk::exists)
+                .hasSize(2)
+                .allMatch(file -> disk.content(file).length <= SMALL_FILE);
         assertThat(afterPowerFailure(disk, 3).values(2)).hasSize(121);
     }
 
@@ -111,7 +133,10 @@ class WriteAheadTest {
         durable.write("second");
         durable.write("x".repeat(SMALL_FILE));
 
-        assertThat(WriteAheadFile.paths(ROOT)).allMatch(file -> disk.content(file).length <= SMALL_FILE);
+        assertThat(WriteAheadFile.paths(ROOT))
+                .filteredOn(disk::exists)
+                .hasSize(2)
+                .allMatch(file -> disk.content(file).length <= SMALL_FILE);
         assertThat(afterPowerFailure(disk, 30).logs).allMatch(log -> log.view().logEndOffset() == 3);
     }
 

@@ -30,6 +30,14 @@ record CheckTools(LogChecks checks, BooleanSupplier stopped) {
     private static final Logger LOG = LoggerFactory.getLogger(CheckTools.class);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    static CompletableFuture<?> onNewThread(Runnable work) {
+        return CompletableFuture.runAsync(work, task -> {
+            Thread thread = new Thread(task, "ottla-log-checker");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
     /** The same, but also stopped by this. */
     CheckTools orUntil(BooleanSupplier alsoStopped) {
         return new CheckTools(checks, () -> stopped.getAsBoolean() || alsoStopped.getAsBoolean());

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.reply.Reply;
@@ -17,7 +18,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +105,10 @@ public final class LogChecker extends AbstractBehavior<LogChecker.Command> {
             node.checks()
                     .requested()
                     .filter(check -> !check.isFinished())
-                    .ifPresent(check -> start(Job.REQUESTED, () -> sweeps.requested(check)));
+                    .ifPresent(check -> start(
+                            Job.REQUESTED,
+                            () -> sweeps.requested(
+                                    check, NodeThreads.of(node.settings().get()).checks())));
         }
         if (!running.contains(Job.BACKGROUND)) {
             sweepIfDue(node.settings().get(), node.clock().millis());
@@ -127,12 +130,7 @@ public final class LogChecker extends AbstractBehavior<LogChecker.Command> {
 
     private void start(Job job, Runnable work) {
         running.add(job);
-        CompletableFuture<?> done = CompletableFuture.runAsync(work, task -> {
-            Thread thread = new Thread(task, "ottla-log-checker");
-            thread.setDaemon(true);
-            thread.start();
-        });
-        getContext().pipeToSelf(done, (unused, failure) -> new Ended(job, failure));
+        getContext().pipeToSelf(CheckTools.onNewThread(work), (unused, failure) -> new Ended(job, failure));
     }
 
     private Behavior<Command> onEnded(Ended ended) {

@@ -8,7 +8,12 @@ import io.ottla.storage.disk.StorageException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +44,8 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
         }
     }
 
-    void requested(RequestedCheck check) {
+    /** Checks so many replicas side by side; they share the rate. */
+    void requested(RequestedCheck check, int threads) {
         List<PartitionHandle> replicas = partitions.all().stream()
                 .filter(replica -> check.covers(replica.id().topicPartition()))
                 .sorted(Comparator.comparing(
@@ -49,15 +55,31 @@ record Sweeps(PartitionRegistry partitions, CheckTools tools) {
         check.began(replicas.size(), CheckTools.bytes(replicas));
         CheckTools until = tools.orUntil(check::isFinished);
         IoThrottle throttle = until.pace((double) check.bytesPerSecond());
-        try {
-            for (PartitionHandle replica : replicas) {
-                checkWhole(replica, check, until, bytes -> {
-                    check.read(bytes);
-                    throttle.moved(bytes);
-                });
+        Queue<PartitionHandle> left = new ConcurrentLinkedQueue<>(replicas);
+        Runnable work = () -> {
+            try {
+                for (PartitionHandle replica = left.poll(); replica != null; replica = left.poll()) {
+                    checkWhole(replica, check, until, bytes -> {
+                        check.read(bytes);
+                        synchronized (throttle) {
+                            throttle.moved(bytes);
+                        }
+                    });
+                }
+            } finally {
+                left.clear();
             }
+        };
+        try {
+            CompletableFuture.allOf(Stream.generate(() -> CheckTools.onNewThread(work))
+                            .limit(threads)
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
             check.finish();
-        } catch (CancellationException stopped) {
+        } catch (CompletionException failure) {
+            if (!(failure.getCause() instanceof CancellationException)) {
+                throw failure;
+            }
             check.fail("the node has stopped");
         } finally {
             check.fail("it has failed; see the node's log");

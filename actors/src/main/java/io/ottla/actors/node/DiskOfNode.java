@@ -11,6 +11,7 @@ import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskWatch;
 import io.ottla.storage.disk.StorageException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +44,8 @@ final class DiskOfNode implements AutoCloseable {
     private final DirectoryWork work;
     private final ExecutorService disk;
     private final ExecutorService flushes;
-    private final ExecutorService writeAhead;
-    private final FlushRounds rounds;
+    private final List<ExecutorService> writeAhead;
+    private final List<FlushRounds> rounds;
     private final ExecutorService writeBack;
     private final ExecutorService reads;
     private final AtomicBoolean tending = new AtomicBoolean();
@@ -52,14 +54,16 @@ final class DiskOfNode implements AutoCloseable {
     private volatile double usedPercent;
     private volatile Consumer<Throwable> onFailure = failure -> {};
 
-    DiskOfNode(int number, LogDirectory directory, int recoveryThreads) {
+    DiskOfNode(int number, LogDirectory directory, int recoveryThreads, int lanes) {
         this.number = number;
         this.directory = directory;
         this.work = new DirectoryWork(directory);
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
         this.flushes = awaitedPool("ottla-flush-" + number, FLUSH_THREADS);
-        this.writeAhead = awaitedPool("ottla-write-ahead-" + number, 1);
-        this.rounds = new FlushRounds(writeAhead);
+        this.writeAhead = Stream.generate(() -> awaitedPool("ottla-write-ahead-" + number, 1))
+                .limit(lanes)
+                .toList();
+        this.rounds = writeAhead.stream().map(FlushRounds::new).toList();
         this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
         directory.leftOver().forEach(this::execute);
@@ -120,11 +124,15 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     PartitionActor.DiskThreads threads() {
-        return new PartitionActor.DiskThreads(this::execute, flushes, rounds, writeBack);
+        return new PartitionActor.DiskThreads(this::execute, flushes, rounds::get, writeBack);
     }
 
     void startWriteAhead() {
         directory.writeAhead().start(WriteAheadLog.FILE_BYTES, writeBack);
+    }
+
+    void widenWriteAhead() {
+        directory.writeAhead().widen(rounds.size(), WriteAheadLog.BACKLOG);
     }
 
     /** The threads for reads that clients wait for. */
@@ -188,7 +196,7 @@ final class DiskOfNode implements AutoCloseable {
     @Override
     public void close() {
         boolean flushed = finish(flushes);
-        boolean writtenAhead = finish(writeAhead);
+        boolean writtenAhead = writeAhead.stream().filter(DiskOfNode::finish).count() == writeAhead.size();
         boolean written = finish(writeBack);
         boolean read = finish(reads);
         boolean done = finish(disk);

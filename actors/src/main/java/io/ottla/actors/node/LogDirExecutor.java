@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import scala.concurrent.ExecutionContext;
 
-/** Gives the dispatcher of a log directory its {@link RoundExecutor}, with one thread for each core up to {@code max-threads}. */
+/** Gives the dispatcher of a log directory its {@link RoundExecutor}, with up to {@code threads} threads. */
 public final class LogDirExecutor extends ExecutorServiceConfigurator {
     /** One tick of the scheduler, whose thread wakes that often anyway. */
     private static final Duration RESCUE_EVERY = Duration.ofMillis(50);
@@ -23,7 +23,7 @@ public final class LogDirExecutor extends ExecutorServiceConfigurator {
     public LogDirExecutor(Config dispatcher, DispatcherPrerequisites prerequisites) {
         super(dispatcher, prerequisites);
         scheduler = prerequisites.scheduler();
-        threads = Math.min(Runtime.getRuntime().availableProcessors(), dispatcher.getInt("max-threads"));
+        threads = dispatcher.getInt("threads");
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ final class RoundExecutor extends AbstractExecutorService {
     /** Shared by the threads, so that one can perform the wake-ups of another that is blocked on the disk. */
     private final WakeUps wakeUps = new WakeUps();
     /** Has bit n set while worker n runs or has been told to. */
-    private final AtomicInteger awake = new AtomicInteger();
+    private final AtomicLong awake = new AtomicLong();
 
     private final List<Worker> workers;
     private final ThreadFactory threads;
@@ -40,12 +40,12 @@ final class RoundExecutor extends AbstractExecutorService {
     private volatile long progressNanos;
     private volatile boolean shutDown;
 
-    /** Threads start when they are first needed. More than 32 are never used. */
+    /** Threads start when they are first needed. More than 64 are never used. */
     RoundExecutor(int maxThreads, ThreadFactory threads, LongSupplier nanoTime) {
         this.threads = threads;
         this.nanoTime = nanoTime;
-        this.workers = IntStream.range(0, Math.min(maxThreads, Integer.SIZE))
-                .mapToObj(number -> new Worker(1 << number))
+        this.workers = IntStream.range(0, Math.min(maxThreads, Long.SIZE))
+                .mapToObj(number -> new Worker(1L << number))
                 .toList();
     }
 
@@ -88,7 +88,7 @@ final class RoundExecutor extends AbstractExecutorService {
 
     /** Takes the sleeping worker with the lowest number, whose caches are warm. Returns false if none sleeps. */
     private boolean wakeAnother() {
-        int number = Integer.numberOfTrailingZeros(~awake.get());
+        int number = Long.numberOfTrailingZeros(~awake.get());
         if (number < workers.size() && workers.get(number).markAwake()) {
             progressNanos = nanoTime.getAsLong();
             workers.get(number).wake();
@@ -152,11 +152,11 @@ final class RoundExecutor extends AbstractExecutorService {
     }
 
     private final class Worker implements Runnable {
-        private final int bit;
+        private final long bit;
         private final Semaphore signals = new Semaphore(0);
         private volatile @Nullable Thread thread;
 
-        Worker(int bit) {
+        Worker(long bit) {
             this.bit = bit;
         }
 

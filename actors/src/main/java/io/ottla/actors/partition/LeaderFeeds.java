@@ -3,14 +3,14 @@ package io.ottla.actors.partition;
 import java.util.Map;
 
 /**
- * The streams of fetches from this node to the leaders on other nodes, one for each node. Usable from any thread.
+ * The streams of fetches from this node to the leaders on other nodes. Usable from any thread.
  */
 public interface LeaderFeeds {
     /** Opens only empty feeds; for a node without peers. */
     LeaderFeeds NONE = (leader, leaderEpoch, follower) -> LeaderFeed.NONE;
 
     /**
-     * Adds a follower to the stream to its leader's node. Fetching begins with its first {@link LeaderFeed#fetch}.
+     * Adds a follower to a stream to its leader's node. Fetching begins with its first {@link LeaderFeed#fetch}.
      *
      * @param leader the node that leads
      * @param leaderEpoch the epoch it leads in

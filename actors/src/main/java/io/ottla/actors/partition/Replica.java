@@ -57,7 +57,7 @@ record Replica(
     /** The threads for an fsync. They are separate from the disk threads, so that a recovery never delays an acknowledgement. */
     Executor flushes(FlushTicket ticket, boolean awaited) {
         if (ticket.isWrittenAhead()) {
-            return home().threads().writeAhead();
+            return home().threads().writeAhead().apply(ticket.lane());
         }
         return awaited ? home().threads().flushes() : home().threads().writeBack();
     }

@@ -138,6 +138,8 @@ class LevelsTest {
             case LOG_REPORTS -> "elections that compare the replicas' logs, unless all brokers read this level";
             case LOG_NOTES -> "[lasting names](formats.md#log-directories) for the files of a log";
             case USER_RECEIPTS -> "[receipts](security/tokens.md#where-groups-apply) that outlast a change of groups";
+            case LEADER_STREAMS -> "several [streams to each leader](internals/threads.md), after a restart";
+            case WRITE_AHEAD_LANES -> "a write-ahead log on several threads";
         };
     }
 }

@@ -33,7 +33,7 @@ class DispatchersTest {
                     akka.actor.provider = local
                     size { parallelism-min = %d, parallelism-max = %<d }
                     akka.actor.default-dispatcher.fork-join-executor = ${size}
-                    ottla.log-dir-dispatcher-0.max-threads = %<d
+                    ottla.log-dir-dispatcher-0.threads = %<d
                     """.formatted(THREADS))
             .resolve()
             .withFallback(NodeConfig.of("127.0.0.1", 0, Path.of("journal"), 1)));

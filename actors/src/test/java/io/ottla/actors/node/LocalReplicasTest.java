@@ -244,6 +244,7 @@ class LocalReplicasTest {
                 missing,
                 1,
                 1,
+                1,
                 HeldLogs.unknown());
     }
 

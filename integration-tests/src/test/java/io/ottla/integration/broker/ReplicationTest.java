@@ -116,6 +116,8 @@ class ReplicationTest {
     private static OttlaCluster three() {
         return OttlaCluster.builder()
                 .brokers(3)
+                .set(1, "num.replica.fetchers", "4")
+                .set(2, "num.replica.fetchers", "3")
                 .set("default.replication.factor", "3")
                 .set("min.insync.replicas", "2")
                 .set("offsets.topic.replication.factor", "3")

@@ -66,7 +66,7 @@ final class Footprint {
 
     /** A file of the write-ahead log is overwritten after 32 MiB, which a run may not reach. */
     private static boolean isWithinItsRing(Path file) {
-        return file.getFileName().toString().matches("write-ahead-[01]") && bytesOf(file) <= 33 * MIB;
+        return file.getFileName().toString().matches("write-ahead-[0-7]") && bytesOf(file) <= 33 * MIB;
     }
 
     /** A service's topic, the users' topics, or a folder such as the journal's. */

@@ -18,7 +18,7 @@ import org.apache.kafka.common.requests.FetchMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetch session of a follower (KIP-227): the partitions that one node replicates from this one. A fetch costs what has changed, not
+ * The fetch session of a follower (KIP-227): the partitions that one stream of a node replicates from this one. A fetch costs what has changed, not
  * what there is: each partition reports itself when it shows something new.
  *
  * <p>A follower that was sent records of a partition gets no more of it until it names the partition again, with the offset it has now.
@@ -69,7 +69,8 @@ public final class ReplicaSession {
         return number;
     }
 
-    Follower follower() {
+    /** The follower as its last request named it. */
+    public Follower follower() {
         return follower;
     }
 

@@ -1,7 +1,6 @@
 package io.ottla.protocol.net;
 
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -180,7 +179,7 @@ public final class KafkaPort implements AutoCloseable {
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                .childOption(ChannelOption.ALLOCATOR, DirectMemory.allocator())
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTBOUND_BYTES)
                 .childHandler(new Accepted(listener));
         if (settings.receiveBufferBytes() > 0) {

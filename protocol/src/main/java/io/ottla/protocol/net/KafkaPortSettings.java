@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * The settings of a Kafka port, under Kafka's names. The {@code with} methods return a changed copy.
  *
  * @param listeners where to listen; at least one
- * @param networkThreads event loops ({@code num.network.threads}); never more than cores are started
+ * @param eventLoops how many threads serve the connections
  * @param maxRequestBytes the longest request ({@code socket.request.max.bytes})
  * @param maxRequestsInFlight how many requests of one connection may be unanswered ({@code queued.max.requests})
  * @param maxQueuedBytes how much memory requests may hold ({@code queued.max.request.bytes}); -1 for as much as the process has for them,
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record KafkaPortSettings(
         List<Listener> listeners,
-        int networkThreads,
+        int eventLoops,
         int maxRequestBytes,
         int maxRequestsInFlight,
         long maxQueuedBytes,
@@ -45,20 +45,20 @@ public record KafkaPortSettings(
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("a Kafka port needs a listener");
         }
-        if (networkThreads < 1 || maxRequestBytes < FrameDecoder.MIN_FRAME_BYTES || maxRequestsInFlight < 1) {
+        if (eventLoops < 1 || maxRequestBytes < FrameDecoder.MIN_FRAME_BYTES || maxRequestsInFlight < 1) {
             throw new IllegalArgumentException("num.network.threads, socket.request.max.bytes and queued.max.requests "
-                    + "must be positive: " + networkThreads + ", " + maxRequestBytes + ", " + maxRequestsInFlight);
+                    + "must be positive: " + eventLoops + ", " + maxRequestBytes + ", " + maxRequestsInFlight);
         }
     }
 
     /** In a burst of connections, every one that finds the backlog full tries again only after a second. */
     private static final int MIN_BACKLOG = 1024;
 
-    /** Kafka's defaults. */
+    /** Kafka's defaults, with two event loops. */
     public static KafkaPortSettings defaults(List<Listener> listeners) {
         return new KafkaPortSettings(
                 listeners,
-                3,
+                2,
                 100 * 1024 * 1024,
                 500,
                 -1,
@@ -103,10 +103,5 @@ public record KafkaPortSettings(
     /** How many connections may wait to be accepted. */
     int effectiveBacklog() {
         return Math.max(MIN_BACKLOG, backlog);
-    }
-
-    /** How many event loops to start. */
-    int eventLoops() {
-        return Math.min(networkThreads, Runtime.getRuntime().availableProcessors());
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.actors.partition.state.FetchTrouble;
 import io.ottla.actors.reply.WakeUps;
 import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.fetch.Follower;
+import io.ottla.protocol.fetch.StreamNames;
 import io.ottla.protocol.outbound.connection.Carrier;
 import io.ottla.protocol.outbound.connection.Delivery;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
@@ -26,9 +27,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * The stream of fetches from this node to one other. Connects when something there is to be followed, again after a pause when the
+ * A stream of fetches from this node to one other. Connects when something there is to be followed, again after a pause when the
  * connection breaks, and lets go of it when nothing is left to follow.
  *
  * <p>The plan belongs to the connection of the moment, and goes from one to the next.
@@ -39,6 +41,7 @@ final class LeaderStream extends NodeStream {
     private static final Backoff BACKOFF = new Backoff(50, 1_000);
 
     private final Carrier<Delivery> carrier;
+    private final Among among;
     private final FetchPlan plan;
     private final FrameBuffers buffers;
     private final Queue<FollowedPartition> wishes = new ConcurrentLinkedQueue<>();
@@ -49,12 +52,16 @@ final class LeaderStream extends NodeStream {
     private long heardMs = Long.MIN_VALUE;
     private long warnOfMemoryAtMs = Long.MAX_VALUE;
 
-    LeaderStream(OutboundContext context, Sockets sockets, int leader, Throttle throttle, FrameBuffers buffers) {
-        super(context, leader);
+    LeaderStream(OutboundContext context, Sockets sockets, Among among, Throttle throttle, FrameBuffers buffers) {
+        super(context, among.leader());
+        this.among = among;
         this.carrier = Carrier.of(sockets, new ResponseReader.Memory(buffers, this::reading));
         this.plan = new FetchPlan(throttle);
         this.buffers = buffers;
     }
+
+    /** This stream has the {@code number} among {@code count} streams to the leader's node. */
+    record Among(int leader, int number, int count) {}
 
     /** A place in this stream for a follower. */
     LeaderFeed open(int leaderEpoch, PartitionHandle follower) {
@@ -143,7 +150,7 @@ final class LeaderStream extends NodeStream {
     void served() {
         super.served();
         if (pauseMs > 0) {
-            LOG.info("node {} is reachable again", node);
+            LOG.atLevel(level()).log("node {} is reachable again", node);
             pauseMs = 0;
         }
     }
@@ -195,8 +202,13 @@ final class LeaderStream extends NodeStream {
         String message = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
         noteSilence(nowMs(), "the connection failed: " + message);
         if (pauseMs == 0 && !(cause instanceof MisdirectedException)) {
-            LOG.info("lost the connection to node {}, retrying: {}", node, cause.toString());
+            LOG.atLevel(level()).log("lost the connection to node {}, retrying: {}", node, cause.toString());
         }
+    }
+
+    /** The streams to one node break together, and one line is enough. */
+    private Level level() {
+        return among.number() == 0 ? Level.INFO : Level.DEBUG;
     }
 
     private void again() {
@@ -218,7 +230,7 @@ final class LeaderStream extends NodeStream {
     }
 
     FollowerLimits limits() {
-        return FollowerLimits.of(context.settings().get(), buffers.ordinaryBytes());
+        return FollowerLimits.of(context.settings().get(), buffers.ordinaryBytes() / among.count());
     }
 
     /** This node as the leader's node knows it. */
@@ -228,6 +240,6 @@ final class LeaderStream extends NodeStream {
     }
 
     String clientId() {
-        return "ottla-replica-" + context.nodeId();
+        return StreamNames.clientId(context.nodeId(), among.number());
     }
 }

@@ -93,7 +93,7 @@ class FetchLoopTest {
                     new MoveRates(),
                     clockMs::get),
             NO_SOCKETS,
-            LEADER,
+            new LeaderStream.Among(LEADER, 0, 1),
             Throttle.NONE,
             buffers);
     private final TestInbox<Partition.Command> toldBusy = TestInbox.create();

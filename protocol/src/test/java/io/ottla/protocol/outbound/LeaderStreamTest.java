@@ -1,5 +1,6 @@
 package io.ottla.protocol.outbound;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import akka.actor.typed.ActorSystem;
@@ -15,9 +16,13 @@ import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.protocol.outbound.connection.FrameBuffers;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaderStreamTest {
     @Test
@@ -37,11 +42,26 @@ class LeaderStreamTest {
                 new MoveRates(),
                 () -> 0);
         LeaderFeed feed = new LeaderStream(
-                        context, FetchLoopTest.NO_SOCKETS, 1, Throttle.NONE, new FrameBuffers(1_000_000))
+                        context,
+                        FetchLoopTest.NO_SOCKETS,
+                        new LeaderStream.Among(1, 0, 1),
+                        Throttle.NONE,
+                        new FrameBuffers(1_000_000))
                 .open(0, new PartitionHandle(new TopicIdPartition(new Uuid(5, 5), 0, "orders")));
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
         assertThatCode(() -> feed.fetch(new FetchFrom(10, 3, 0))).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 6, 8, 12})
+    void thePartitionsOfOneLeaderSpreadOverItsStreams(int brokers) {
+        Map<Integer, Long> byStream = IntStream.range(0, 400)
+                .mapToObj(nth -> new TopicIdPartition(new Uuid(5, 7), nth * brokers, "orders"))
+                .collect(Collectors.groupingBy(id -> TcpLeaderFeeds.numberOf(id, 8), Collectors.counting()));
+
+        assertThat(byStream).containsOnlyKeys(0, 1, 2, 3, 4, 5, 6, 7);
+        assertThat(byStream.values()).allMatch(partitions -> partitions >= 40 && partitions <= 60);
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.server.folders;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.node.Disks;
 import io.ottla.actors.node.HeldLogs;
 import io.ottla.limits.HeapAccount;
@@ -40,13 +41,15 @@ public final class OpenDisks implements AutoCloseable {
      * @throws StartFailure if another process has one, or none can be used
      */
     public static OpenDisks open(FoundFolders found, BrokerSettings settings) {
+        NodeThreads threads = NodeThreads.of(settings);
         LogDirectoryOptions options = new LogDirectoryOptions(
                 OpenFiles.idlePerDirectory(found.logDirs().size()),
                 Math.max(
                         LogDirectoryOptions.DEFAULT.maxReplayedProducers(),
                         HeapShare.ONE_REPLAY.count(ProducerStates.PRODUCER_BYTES, Integer.MAX_VALUE)),
                 HeapAccount.OF_PROCESS,
-                true);
+                true,
+                threads.disk());
         List<LogDirectory> opened = new ArrayList<>();
         List<Path> logDirs = found.logDirs();
         List<Path> absent = new ArrayList<>(found.absent());
@@ -66,7 +69,8 @@ public final class OpenDisks implements AutoCloseable {
         Disks disks = new Disks(
                 opened,
                 absent,
-                settings.getInt("num.recovery.threads.per.data.dir"),
+                threads.disk(),
+                threads.writeAhead(),
                 settings.findString("num.replica.alter.log.dirs.threads")
                         .map(Integer::valueOf)
                         .orElse(opened.size()),

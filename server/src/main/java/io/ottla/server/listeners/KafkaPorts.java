@@ -1,6 +1,7 @@
 package io.ottla.server.listeners;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.Broker;
@@ -98,7 +99,7 @@ public final class KafkaPorts {
                 .toList();
         return new KafkaPortSettings(
                 listeners,
-                settings.getInt("num.network.threads"),
+                NodeThreads.of(settings).eventLoops(),
                 settings.getInt("socket.request.max.bytes"),
                 settings.getInt("queued.max.requests"),
                 settings.getLong("queued.max.request.bytes"),

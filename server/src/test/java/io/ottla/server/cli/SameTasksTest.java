@@ -103,7 +103,7 @@ class SameTasksTest {
             transaction hanging --all --json | transactions/open | | :/transactions | topic partition start_offset state |
             cluster balance --json | balance | | /brokers | id replicas replicas_after |
             setting list --node 1 --all --json | settings?node=1 | | :/data | name value source |
-            setting set num.io.threads=3 | settings | {'name':'num.io.threads','value':'3'} | | | has no effect
+            setting set log.preallocate=true | settings | {'name':'log.preallocate','value':'true'} | | | has no effect
             setting set --node 1 listeners=PLAINTEXT://127.0.0.1:1 | settings | {'node':1,'name':'listeners','value':'PLAINTEXT://127.0.0.1:1'} | | | has no effect
             """)
     void bothAgree(String command, String path, String body, String rows, String fields, String warning)

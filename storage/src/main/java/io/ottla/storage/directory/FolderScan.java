@@ -6,22 +6,31 @@ import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Classifies the folders of a log directory that is being opened, and finishes the deletions that were under way. One thread. */
+/** Classifies the folders of a log directory that is being opened, and finishes the deletions that were under way. */
 final class FolderScan {
     private static final Logger LOG = LoggerFactory.getLogger(FolderScan.class);
+
+    private static final int FOLDERS_PER_THREAD = 100;
 
     private final LogDirectory directory;
     private final LogContext context;
@@ -38,8 +47,13 @@ final class FolderScan {
     }
 
     void run() throws IOException {
-        for (DirectoryEntry entry : context.disk().list(context.root())) {
-            if (entry.directory()) {
+        List<DirectoryEntry> entries = context.disk().list(context.root());
+        Map<String, FoundLog> intact = findIntact(entries);
+        for (DirectoryEntry entry : entries) {
+            FoundLog log = intact.get(entry.name());
+            if (log != null) {
+                logs.add(log);
+            } else if (entry.directory()) {
                 try {
                     findOrFinishOff(entry.name());
                 } catch (AccessDeniedException failure) {
@@ -47,6 +61,38 @@ final class FolderScan {
                     PartitionFolder.parse(entry.name()).ifPresent(denied::add);
                 }
             }
+        }
+    }
+
+    /** Reads the folders side by side. It changes nothing, and leaves each folder that is not a plain log to {@link #findOrFinishOff}. */
+    private Map<String, FoundLog> findIntact(List<DirectoryEntry> entries) {
+        Map<String, FoundLog> intact = new ConcurrentHashMap<>();
+        int threads = Math.min(context.options().scanThreads(), entries.size() / FOLDERS_PER_THREAD);
+        Queue<DirectoryEntry> left = new ConcurrentLinkedQueue<>(entries);
+        Runnable scan = () -> {
+            for (DirectoryEntry entry = left.poll(); entry != null; entry = left.poll()) {
+                String name = entry.name();
+                PartitionFolder.parse(name)
+                        .flatMap(log -> readIntact(log, name))
+                        .ifPresent(log -> intact.put(name, log));
+            }
+        };
+        Stream.generate(() -> CompletableFuture.runAsync(scan, task -> new Thread(task, "ottla-folder-scan").start()))
+                .limit(threads > 1 ? threads : 0)
+                .toList()
+                .forEach(CompletableFuture::join);
+        return intact;
+    }
+
+    private Optional<FoundLog> readIntact(TopicPartition partition, String name) {
+        Path folder = context.root().resolve(name);
+        try {
+            Optional<Uuid> topicId = PartitionMetadataFile.read(context.disk(), folder);
+            return topicId.isEmpty() || lacksSegments(partition, folder)
+                    ? Optional.empty()
+                    : Optional.of(new FoundLog(partition, topicId.get(), folder));
+        } catch (IOException | StorageException reportedBySecondLook) {
+            return Optional.empty();
         }
     }
 
@@ -117,8 +163,6 @@ final class FolderScan {
     private boolean lacksSegments(TopicPartition partition, Path folder) throws IOException {
         long start = context.checkpoints().logStart(partition);
         boolean wasEmptied = start > 0 && start >= context.checkpoints().recoveryPoint(partition);
-        return !wasEmptied
-                && context.disk().list(folder).stream()
-                        .noneMatch(entry -> entry.name().contains(SegmentFiles.LOG));
+        return !wasEmptied && context.disk().names(folder).stream().noneMatch(name -> name.contains(SegmentFiles.LOG));
     }
 }

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * recovery-point-offset-checkpoint    below it, everything is on disk
  * log-start-offset-checkpoint
  * replication-offset-checkpoint       high watermarks
- * write-ahead-0, write-ahead-1         see {@link WriteAheadLog}; never there after a clean shutdown
+ * write-ahead-0 to write-ahead-7       see {@link WriteAheadLog}; never there after a clean shutdown
  * topic-0/                            see {@link PartitionLog}
  * </pre>
  *

@@ -33,6 +33,11 @@ public interface Disk {
     /** The direct children of a directory, in no particular order. */
     List<DirectoryEntry> list(Path directory) throws IOException;
 
+    /** The names of those children. A real disk need not look at each. */
+    default List<String> names(Path directory) throws IOException {
+        return list(directory).stream().map(DirectoryEntry::name).toList();
+    }
+
     /** Whether a file or directory of this name exists. */
     boolean exists(Path path);
 

@@ -58,6 +58,15 @@ final class NioDisk implements Disk {
         return entries;
     }
 
+    @Override
+    public List<String> names(Path directory) throws IOException {
+        List<String> names = new ArrayList<>();
+        try (DirectoryStream<Path> children = Files.newDirectoryStream(directory)) {
+            children.forEach(child -> names.add(child.getFileName().toString()));
+        }
+        return names;
+    }
+
     private static void addIfStillThere(Path child, List<DirectoryEntry> entries) throws IOException {
         try {
             BasicFileAttributes attributes = Files.readAttributes(child, BasicFileAttributes.class);

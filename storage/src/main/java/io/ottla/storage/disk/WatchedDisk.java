@@ -28,6 +28,11 @@ public record WatchedDisk(Disk disk, DiskWatch watch, LastingNames names) implem
     }
 
     @Override
+    public List<String> names(Path directory) throws IOException {
+        return watch.ifAwaited("listing", directory, () -> disk.names(directory));
+    }
+
+    @Override
     public boolean exists(Path path) {
         return disk.exists(path);
     }

@@ -33,6 +33,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.TopicPartition;
@@ -73,6 +74,27 @@ class LogDirectoryTest {
                         new FoundLog(dashed, new Uuid(1, 2), folder.resolve("a-b.c_d-12")));
         assertThat(read(Fixture.open(second, SMALL).view(), 0)).containsExactly("0=a");
         second.close();
+    }
+
+    @Test
+    void severalThreadsFindOnlyTheFoldersThatAreLogs() throws Exception {
+        List<FoundLog> logs = new ArrayList<>();
+        for (int number = 0; number < 450; number++) {
+            Path log = Files.createDirectory(folder.resolve("orders-" + number));
+            boolean hasSegment = number % 50 != 7;
+            boolean hasTopic = number % 50 != 9;
+            Files.createFile(log.resolve("0".repeat(20) + (hasSegment ? ".log" : ".index")));
+            Files.writeString(log.resolve("partition.metadata"), hasTopic ? "version: 0\ntopic_id: " + TOPIC_ID : "");
+            if (hasSegment && hasTopic) {
+                logs.add(new FoundLog(new TopicPartition("orders", number), TOPIC_ID, log));
+            }
+        }
+        Files.createFile(folder.resolve("notes-1"));
+        LogDirectoryOptions four = new LogDirectoryOptions(100, 100, LogDirectoryOptions.DEFAULT.heap(), false, 4);
+
+        try (LogDirectory directory = LogDirectory.open(Disk.real(), folder, four)) {
+            assertThat(directory.found()).containsExactlyInAnyOrderElementsOf(logs);
+        }
     }
 
     @Test

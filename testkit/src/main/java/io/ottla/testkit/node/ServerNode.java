@@ -66,6 +66,7 @@ public final class ServerNode implements EmbeddedNode {
                 .map(port -> new HostAndPort(NodeSpec.HOST, port))
                 .toList();
         Map<String, String> settings = new HashMap<>(spec.settings());
+        settings.putIfAbsent("ottla.threads.follow.cores", "false");
         String user = settings.remove(NodeSpec.FIRST_USER);
         String password = settings.remove(NodeSpec.FIRST_PASSWORD);
         NodeOptions options = NodeOptions.dev(spec.folder())

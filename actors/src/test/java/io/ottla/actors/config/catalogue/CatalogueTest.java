@@ -59,6 +59,7 @@ class CatalogueTest {
                         "super.users",
                         "ottla.ssl.engine",
                         "ottla.ssl.expiry.warning.days",
+                        "ottla.threads.follow.cores",
                         "ottla.authentication.timeout.ms",
                         "ottla.authentication.max.pending",
                         "ottla.sasl.disconnect.removed.users",

@@ -12,6 +12,7 @@ import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.fetch.NearReplicas;
 import io.ottla.protocol.fetch.ReplicaReader;
 import io.ottla.protocol.fetch.ReplicaSession;
+import io.ottla.protocol.fetch.StreamNames;
 import io.ottla.protocol.metrics.TrafficMetrics;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetches of followers on other nodes. Each node has one session, on the connection that it opened the session with; a new one takes
+ * The fetches of followers on other nodes. Each stream of a node has one session, on the connection that it opened the session with; a new one takes
  * the place of the one before. Any thread.
  */
 final class ReplicaFetches {
@@ -41,14 +42,22 @@ final class ReplicaFetches {
     private final NearReplicas near;
     private final SecureRandom random = new SecureRandom();
 
-    /** By node; bounded by the brokers that are registered. */
-    private final ConcurrentMap<Integer, Stream> streams = new ConcurrentHashMap<>();
+    /** Bounded by the brokers that are registered, and the streams that each may have. */
+    private final ConcurrentMap<Origin, Stream> streams = new ConcurrentHashMap<>();
 
     ReplicaFetches(Broker broker, TrafficMetrics traffic) {
         this.broker = broker;
         this.traffic = traffic;
         this.reader = new ReplicaReader(broker);
         this.near = new NearReplicas(broker);
+    }
+
+    /** A node, and the number of one of its streams. */
+    private record Origin(int node, int stream) {
+
+        Origin(Follower follower, RequestContext context) {
+            this(follower.replica(), StreamNames.numberIn(context.clientId()));
+        }
     }
 
     /** A session with its connection and its last fetch. Of the connection's event loop. */
@@ -110,12 +119,24 @@ final class ReplicaFetches {
         Stream opened = new Stream(session, context.connection());
         if (lasts) {
             context.connection().servesCluster();
-            Stream before = streams.put(follower.replica(), opened);
+            Stream before = streams.put(new Origin(follower, context), opened);
             if (before != null) {
                 before.close();
             }
+            closeEarlierThan(follower);
         }
         return opened;
+    }
+
+    /** The node's last process may have had more streams than this one. */
+    private void closeEarlierThan(Follower follower) {
+        streams.forEach((origin, stream) -> {
+            if (origin.node() == follower.replica()
+                    && stream.session.follower().brokerEpoch() < follower.brokerEpoch()
+                    && streams.remove(origin, stream)) {
+                stream.close();
+            }
+        });
     }
 
     private boolean exists(FetchKey key) {
@@ -126,7 +147,7 @@ final class ReplicaFetches {
     }
 
     private Optional<Stream> find(RequestContext context, FetchRequestData request, Follower follower) {
-        return Optional.ofNullable(streams.get(follower.replica()))
+        return Optional.ofNullable(streams.get(new Origin(follower, context)))
                 .filter(stream -> stream.session.id() == request.sessionId())
                 .filter(stream ->
                         stream.connection.id().equals(context.connection().id()));

@@ -5,13 +5,13 @@ import akka.actor.typed.DispatcherSelector;
 import akka.stream.ActorAttributes;
 import akka.stream.javadsl.Flow;
 import io.netty.bootstrap.Bootstrap;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.outbound.connection.Delivery;
 import io.ottla.protocol.outbound.connection.ResponseReader;
 import io.ottla.protocol.outbound.connection.Sockets;
@@ -41,7 +41,7 @@ public final class EventLoopSockets implements Sockets {
                 .group(dispatcher.loop())
                 .channel(transport.channel())
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                .option(ChannelOption.ALLOCATOR, DirectMemory.allocator())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         target.connectTimeout().toMillis());
         ChannelStage stage = new ChannelStage(

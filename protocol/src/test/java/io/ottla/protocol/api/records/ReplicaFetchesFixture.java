@@ -119,6 +119,9 @@ abstract class ReplicaFetchesFixture {
         return request;
     }
 
+    /** The client id of the following requests. */
+    String clientId = "follower";
+
     FetchResponseData ask(FetchRequestData request) {
         FetchResponseData response = send(request.setMaxWaitMs(0)).join();
         SliceRecords.releaseAll(response);
@@ -127,7 +130,7 @@ abstract class ReplicaFetchesFixture {
 
     CompletableFuture<FetchResponseData> send(FetchRequestData request) {
         CompletableFuture<FetchResponseData> answer = new CompletableFuture<>();
-        fetches.handle(new RequestContext((short) 18, "follower", caller(), connection), request, answer::complete);
+        fetches.handle(new RequestContext((short) 18, clientId, caller(), connection), request, answer::complete);
         return answer;
     }
 

@@ -25,6 +25,7 @@ import io.ottla.protocol.fetch.PartitionRead;
 import io.ottla.protocol.fetch.PartitionReader;
 import io.ottla.protocol.fetch.ReadBudget;
 import io.ottla.protocol.fetch.SliceRecords;
+import io.ottla.protocol.fetch.StreamNames;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import java.nio.ByteBuffer;
@@ -42,6 +43,8 @@ import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader's side of a follower's fetches, without a socket. Node 1 leads both partitions; node 2 follows. */
 class ReplicaFetchesTest extends ReplicaFetchesFixture {
@@ -230,6 +233,43 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
         ask(full(0, 0, 1, 0));
 
         ask(full(1, 0));
+
+        assertThat(told.poll(60, TimeUnit.SECONDS)).isInstanceOf(Partition.FollowerLeft.class);
+    }
+
+    @Test
+    void eachStreamOfANodeHasItsOwnSession() {
+        FetchResponseData first = ask(full(0, 0));
+        clientId = StreamNames.clientId(2, 15);
+        FetchResponseData second = ask(full(1, 0));
+        append(0);
+        append(1);
+
+        assertThat(bytesOf(ask(next(second, 1)), 1)).isPositive();
+        clientId = StreamNames.clientId(2, 0);
+        assertThat(bytesOf(ask(next(first, 1)), 0)).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"16", "-1", "01", "", "99999999999"})
+    void aStreamBeyondTheLimitCountsAsTheFirst(String number) {
+        FetchResponseData first = ask(full(0, 0));
+        clientId = "ottla-replica-2-stream-" + number;
+        ask(full(1, 0));
+
+        assertThat(ask(next(first, 1)).errorCode()).isEqualTo(Errors.FETCH_SESSION_ID_NOT_FOUND.code());
+    }
+
+    @Test
+    void aNodeThatRestartsWithFewerStreamsLeavesNoSession() throws Exception {
+        BlockingQueue<Partition.Command> told = listenInsteadOf(0);
+        clientId = StreamNames.clientId(2, 3);
+        ask(full(0, 0));
+
+        clientId = StreamNames.clientId(2, 0);
+        FetchRequestData restarted = full(1, 0);
+        restarted.replicaState().setReplicaEpoch(restarted.replicaState().replicaEpoch() + 1);
+        ask(restarted);
 
         assertThat(told.poll(60, TimeUnit.SECONDS)).isInstanceOf(Partition.FollowerLeft.class);
     }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.dev;
 
+import io.ottla.actors.config.NodeThreads;
 import io.ottla.server.NodeProcess;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.listeners.PortClaims;
@@ -53,6 +54,7 @@ final class DevNode {
                 security.map(on -> on.settings(number, kafka, settings)).orElse(settings));
         // Nobody else is coming: the first member of a group need not wait for others.
         all.putIfAbsent("group.initial.rebalance.delay.ms", "0");
+        all.putIfAbsent(NodeThreads.FOLLOW_CORES, "false");
         all.forEach((name, value) -> arguments.addAll(List.of("--set", name + "=" + value)));
     }
 
