@@ -1,7 +1,7 @@
 /*
- * The client of the keyed load: six idempotent producers and one group member, all with librdkafka.
+ * The client of the keyed load: idempotent producers and the members of one group, all with librdkafka.
  *
- * Usage: keyed BOOTSTRAP TOPIC
+ * Usage: keyed BOOTSTRAP TOPIC PRODUCERS CONSUMERS
  *
  * Each line "RATE SECONDS" on standard input runs one sample, and is answered by "RECORDS P50_MS P99_MS".
  * Latency counts from when a record was due. A record that fails or stays away ends the program.
@@ -15,12 +15,13 @@
 #include <string.h>
 #include <time.h>
 
-enum { PRODUCERS = 6, VALUE_BYTES = 500, MAX_RECORDS = 1 << 23, DRAIN_SECONDS = 120 };
+enum { MAX_PRODUCERS = 256, VALUE_BYTES = 500, MAX_RECORDS = 1 << 23, DRAIN_SECONDS = 120 };
 
 static const int64_t SECOND = 1000000000;
 
 static int64_t latencies[MAX_RECORDS];
-static atomic_long received;
+static atomic_long places, received;
+static int producer_count;
 
 static void fail(const char *what, const char *why) {
     fprintf(stderr, "%s: %s\n", what, why);
@@ -76,7 +77,7 @@ static void *consume(void *consumer) {
         } else {
             int64_t due;
             memcpy(&due, record->payload, sizeof due);
-            latencies[received % MAX_RECORDS] = now() - due;
+            latencies[places++ % MAX_RECORDS] = now() - due;
             received++;
         }
         rd_kafka_message_destroy(record);
@@ -84,13 +85,25 @@ static void *consume(void *consumer) {
     return NULL;
 }
 
-static void subscribe(const char *bootstrap, const char *topic) {
+/* A single member subscribes. Several take fixed shares, because a rebalance while they join would repeat records. */
+static void read_share(const char *bootstrap, const char *topic, int member, int members) {
     const char *settings[] = {"group.id", topic, "auto.offset.reset", "earliest", NULL};
     rd_kafka_t *consumer = client(RD_KAFKA_CONSUMER, bootstrap, settings);
     rd_kafka_poll_set_consumer(consumer);
     rd_kafka_topic_partition_list_t *topics = rd_kafka_topic_partition_list_new(1);
-    rd_kafka_topic_partition_list_add(topics, topic, RD_KAFKA_PARTITION_UA);
-    rd_kafka_subscribe(consumer, topics);
+    if (members == 1) {
+        rd_kafka_topic_partition_list_add(topics, topic, RD_KAFKA_PARTITION_UA);
+        rd_kafka_subscribe(consumer, topics);
+    } else {
+        const struct rd_kafka_metadata *known;
+        if (rd_kafka_metadata(consumer, 0, rd_kafka_topic_new(consumer, topic, NULL), &known, 60000)) {
+            fail("the topic is unknown", topic);
+        }
+        for (int partition = member; partition < known->topics[0].partition_cnt; partition += members) {
+            rd_kafka_topic_partition_list_add(topics, topic, partition)->offset = 0;
+        }
+        rd_kafka_assign(consumer, topics);
+    }
     pthread_t thread;
     pthread_create(&thread, NULL, consume, consumer);
 }
@@ -113,7 +126,7 @@ static void await_all(rd_kafka_t **producers, long records) {
         if (now() > deadline) {
             fail("records are missing", "the consumer has waited for two minutes");
         }
-        for (int i = 0; i < PRODUCERS; i++) {
+        for (int i = 0; i < producer_count; i++) {
             rd_kafka_poll(producers[i], 0);
         }
         sleep_until(now() + SECOND / 200);
@@ -133,12 +146,12 @@ static void sample(rd_kafka_t **producers, const char *topic, double rate, doubl
     if (records < 1 || records > MAX_RECORDS) {
         fail("a sample has too few or too many records", "change its rate or its length");
     }
-    received = 0;
+    places = received = 0;
     int64_t start = now();
     for (long i = 0; i < records; i++) {
         int64_t due = start + (int64_t) (i / rate * SECOND);
         sleep_until(due);
-        produce(producers[i % PRODUCERS], topic, due);
+        produce(producers[i % producer_count], topic, due);
     }
     await_all(producers, records);
     qsort(latencies, records, sizeof *latencies, ascending);
@@ -147,17 +160,19 @@ static void sample(rd_kafka_t **producers, const char *topic, double rate, doubl
 }
 
 int main(int count, char **arguments) {
-    if (count != 3) {
-        fail("usage", "keyed BOOTSTRAP TOPIC");
+    if (count != 5 || (producer_count = atoi(arguments[3])) < 1 || producer_count > MAX_PRODUCERS) {
+        fail("usage", "keyed BOOTSTRAP TOPIC PRODUCERS CONSUMERS");
     }
     const char *settings[] = {
         "enable.idempotence", "true", "linger.ms", "1", "delivery.report.only.error", "true",
         "queue.buffering.max.messages", "2000000", NULL};
-    rd_kafka_t *producers[PRODUCERS];
-    for (int i = 0; i < PRODUCERS; i++) {
+    rd_kafka_t *producers[MAX_PRODUCERS];
+    for (int i = 0; i < producer_count; i++) {
         producers[i] = client(RD_KAFKA_PRODUCER, arguments[1], settings);
     }
-    subscribe(arguments[1], arguments[2]);
+    for (int member = 0, members = atoi(arguments[4]); member < members; member++) {
+        read_share(arguments[1], arguments[2], member, members);
+    }
     double rate, seconds;
     while (scanf("%lf %lf", &rate, &seconds) == 2) {
         sample(producers, arguments[2], rate, seconds);

@@ -15,6 +15,7 @@ import io.ottla.benchmarks.broker.StartUp;
 import io.ottla.benchmarks.broker.Tiered;
 import io.ottla.benchmarks.broker.Transactions;
 import io.ottla.benchmarks.broker.WarmBenchmarks;
+import io.ottla.benchmarks.ceilings.Ceilings;
 import io.ottla.benchmarks.connect.ConnectBench;
 import io.ottla.benchmarks.console.ConsoleBench;
 import io.ottla.benchmarks.growth.FourthNode;
@@ -39,6 +40,7 @@ final class Catalogue implements Iterable<String> {
     static {
         ALL.put("keyed", KeyedLoad::measure);
         ALL.put("durable", DurableLoad::measure);
+        ALL.put("ceilings", Ceilings::measure);
         ALL.put("start", StartUp::oneNode);
         ALL.put("start-three", StartUp::threeNodes);
         ALL.put("throughput", WarmBenchmarks::oneNode);
@@ -66,6 +68,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("growth-metadata", MetadataScale::measure);
         ALL.put("held-heap", HeldHeap::measure);
         ALL.put("scale", Scale::measure);
+        ALL.put("restart", Scale::compareRestarts);
         ALL.put("rest", RestBench::measure);
         ALL.put("http-queues", HttpQueues::measure);
         ALL.put("connect", ConnectBench::measure);

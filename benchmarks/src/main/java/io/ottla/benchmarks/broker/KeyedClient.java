@@ -9,17 +9,24 @@ import java.util.List;
 import java.util.Map;
 
 /** The process of {@code benchmarks/keyed.c}. */
-final class KeyedClient implements AutoCloseable {
+public final class KeyedClient implements AutoCloseable {
     /** The latencies are from when a record was due until the consumer had it. */
-    record Sample(long records, double medianMs, double p99Ms) {}
+    public record Sample(long records, double medianMs, double p99Ms) {}
 
     private final Child process;
 
     KeyedClient(Run run, Path program, String bootstrap, String topic) throws IOException {
-        process = Child.converse(run.log("keyed-client"), Map.of(), List.of(program.toString(), bootstrap, topic));
+        this(run, program, bootstrap, topic, 6, 1);
     }
 
-    static Path compile(Run run) throws IOException {
+    public KeyedClient(Run run, Path program, String bootstrap, String topic, int producers, int consumers)
+            throws IOException {
+        List<String> command =
+                List.of(program.toString(), bootstrap, topic, String.valueOf(producers), String.valueOf(consumers));
+        process = Child.converse(run.log("keyed-client"), Map.of(), command);
+    }
+
+    public static Path compile(Run run) throws IOException {
         Path program = run.work("client").resolve("keyed");
         String source = Run.CHECKOUT.resolve("benchmarks/keyed.c").toString();
         Child.complete(run.log("cc"), "cc", "-O2", "-o", program.toString(), source, "-lrdkafka", "-lpthread");
@@ -27,7 +34,7 @@ final class KeyedClient implements AutoCloseable {
     }
 
     /** Writes records at a fixed rate, and returns when all have been read. */
-    Sample run(long recordsPerSecond, Duration length) throws IOException {
+    public Sample run(long recordsPerSecond, Duration length) throws IOException {
         process.writeLine(recordsPerSecond + " " + length.toMillis() / 1e3);
         String[] fields = process.readLine().split(" ", -1);
         return new Sample(Long.parseLong(fields[0]), Double.parseDouble(fields[1]), Double.parseDouble(fields[2]));

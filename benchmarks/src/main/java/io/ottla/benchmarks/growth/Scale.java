@@ -5,7 +5,9 @@ import io.ottla.benchmarks.rig.Clients;
 import io.ottla.benchmarks.rig.Cluster;
 import io.ottla.benchmarks.rig.Run;
 import io.ottla.benchmarks.rig.TimeLimit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
@@ -57,6 +59,29 @@ public final class Scale {
             connections.get().close();
             TimeLimit.await("closed connections", () -> cluster.broker().openFiles() <= filesBefore + partitions / 20);
         });
+    }
+
+    /** The time from a clean stop until 10,000 partitions with a record each serve again. The products' restarts alternate. */
+    public static void compareRestarts(Run run) throws Exception {
+        Map<String, Scale> stopped = new HashMap<>();
+        for (String product : run.brokers(1)) {
+            Scale scale = new Scale(run.cluster(product, 1).start(), run.size(10_000, 200));
+            scale.create();
+            scale.produce();
+            scale.cluster.stop();
+            stopped.put(product, scale);
+        }
+        for (int round = 1; round <= run.rounds(3); round++) {
+            for (String product : run.brokers(round)) {
+                Scale scale = stopped.get(product);
+                long start = System.nanoTime();
+                scale.restart();
+                run.recorder(product, "clean").add("ms", TimeLimit.msSince(start));
+                run.recorder(product, "clean")
+                        .add("cpu_s", scale.cluster.broker().cpuSeconds());
+                scale.cluster.stop();
+            }
+        }
     }
 
     private void step(Run run, String name, TimeLimit.Step step) throws Exception {

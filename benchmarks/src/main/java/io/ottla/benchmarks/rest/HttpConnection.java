@@ -14,13 +14,13 @@ import java.util.Locale;
  * One connection of HTTP/1.1 that is kept alive and sends requests that were made before: as cheap as a client can be, for it shares
  * the machine with what it measures. Used by one thread.
  */
-final class HttpConnection implements AutoCloseable {
+public final class HttpConnection implements AutoCloseable {
     private static final int TIMEOUT_MS = 120_000;
 
     private final Socket socket;
     private final InputStream in;
 
-    HttpConnection(URI server) throws IOException {
+    public HttpConnection(URI server) throws IOException {
         socket = new Socket(server.getHost(), server.getPort());
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(TIMEOUT_MS);
@@ -31,7 +31,7 @@ final class HttpConnection implements AutoCloseable {
         return head("GET", path, headers).getBytes(StandardCharsets.UTF_8);
     }
 
-    static byte[] post(String path, String type, byte[] body) {
+    public static byte[] post(String path, String type, byte[] body) {
         ByteArrayOutputStream request = new ByteArrayOutputStream();
         request.writeBytes(head("POST", path, "Content-Type: " + type, "Content-Length: " + body.length)
                 .getBytes(StandardCharsets.UTF_8));
@@ -45,7 +45,7 @@ final class HttpConnection implements AutoCloseable {
     }
 
     /** Sends a request, and waits for its whole answer, which must be a success and say how long it is. */
-    String exchange(byte[] request) throws IOException {
+    public String exchange(byte[] request) throws IOException {
         socket.getOutputStream().write(request);
         String head = readHead();
         return new String(in.readNBytes(length(head)), StandardCharsets.UTF_8);
