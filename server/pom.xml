@@ -180,7 +180,10 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/resources/webjars/**/*.map</exclude>
                     <exclude>META-INF/resources/webjars/**/*.ts</exclude>
-                    <exclude>META-INF/resources/webjars/**/src/**</exclude>
+                    <exclude>META-INF/resources/webjars/**/*.cjs</exclude>
+                    <exclude>META-INF/resources/webjars/**/*.cts</exclude>
+                    <exclude>META-INF/resources/webjars/preact/**/src/**</exclude>
+                    <exclude>META-INF/resources/webjars/uplot/**/src/**</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
@@ -193,6 +196,15 @@
                     <exclude>NOTICE*</exclude>
                     <exclude>module-info.class</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <!-- The console's editor uses three of its languages. -->
+                  <artifact>org.webjars.npm:codemirror__legacy-modes</artifact>
+                  <includes>
+                    <include>**/mode/javascript.js</include>
+                    <include>**/mode/properties.js</include>
+                    <include>**/mode/protobuf.js</include>
+                  </includes>
                 </filter>
                 <filter>
                   <!-- Each native library adds about 5 MB. Those for Linux with glibc and macOS, on x86-64 and ARM64, stay. -->

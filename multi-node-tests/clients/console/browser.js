@@ -53,8 +53,23 @@ async function openTab(browser, url) {
         }),
       ),
     press: async (name) => (await scope()).getByRole('button', { name, exact: true }).click(),
-    fill: async (label, text) => (await scope()).getByLabel(label, { exact: true }).fill(text),
+    async fill(label, text) {
+      const control = (await scope()).getByLabel(label, { exact: true });
+      if (!(await control.evaluate((element) => element.isContentEditable))) return control.fill(text);
+      // An editor keeps its own selection, so it gets the keys of a user.
+      await control.press('ControlOrMeta+a');
+      return text ? page.keyboard.insertText(text) : page.keyboard.press('Delete');
+    },
     choose: async (label, option) => (await scope()).getByLabel(label, { exact: true }).selectOption(option),
+    /** The lines in an editor's view, without its messages. */
+    async code(label) {
+      const editor = dialog.getByLabel(label, { exact: true });
+      await editor.waitFor();
+      return (await editor.locator('.cm-line').allTextContents()).join('\n');
+    },
+    /** Waits until an editor shows the message right below the line. */
+    seesFault: (line, message) =>
+      dialog.locator('.faulty', { hasText: line }).locator('+ .fault', { hasText: message }).waitFor(),
     async ask(name) {
       await tab.press(name);
       await page.locator('dialog form').waitFor();

@@ -29,7 +29,7 @@ async function fillTopic() {
 
 async function startSlowMove(tab) {
   await tab.ask('Move replicas');
-  await tab.fill('Copies', '2');
+  await tab.fill('Replicas', '2');
   await tab.fill('Throttle', '1KiB');
   await tab.submit('Dry run', { text: 'To copy' });
   await capture(tab, 'move-plan');

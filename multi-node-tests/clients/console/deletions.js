@@ -56,14 +56,17 @@ async function deleteGroup(tab, group) {
 
 async function deleteSubject(tab, subject) {
   await tab.visit('schemas', { name: subject });
-  await tab.askInMenu('Change compatibility');
-  await tab.choose('Level', 'FULL_TRANSITIVE');
+  await tab.askInMenu('Change compatibility mode');
+  await tab.choose('Compatibility mode', 'FULL_TRANSITIVE');
   await tab.submit('Change');
   await tab.sees('full transitive');
   await tab.askInMenu('Delete version');
   await tab.confirm(subject);
   await tab.submit('Delete', { repeated: GONE });
-  await tab.page.locator('.figures div', { hasText: /^Versions1$/ }).waitFor();
+  await tab.page.locator('.figures div', { hasText: /^Versions1 and 1 deleted$/ }).waitFor();
+  await tab.choose('Right version', '2 (deleted)');
+  await tab.sees('Version 2 is deleted');
+  await capture(tab, 'deleted-version');
   await tab.askInMenu('Delete subject');
   await tab.choose('Deletion', 'true');
   await tab.sees('can no longer be decoded');
@@ -77,6 +80,7 @@ async function deleteTopic(tab) {
   await tab.visit('topics', { name: 'orders' });
   await tab.askInMenu('Delete topic');
   await tab.sees(/records will be lost/);
+  await tab.page.getByRole('dialog').getByText('production', { exact: true }).waitFor();
   await capture(tab, 'delete-topic');
   await tab.confirm('orders');
   await tab.submit('Delete', { repeated: GONE });

@@ -30,6 +30,7 @@ for (const [name, value] of Object.entries({ ...browser, localStorage: storage()
   Object.defineProperty(globalThis, name, { value });
 }
 const format = await load('core/format.js');
+const { jsonFault, lineOfRefusal, settingFaults } = await load('core/places.js');
 const { changedUrl, route } = await load('core/router.js');
 const { path, session } = await load('core/api.js');
 const { parseConnector } = await load('pages/connectors/files.js');
@@ -38,6 +39,8 @@ const { missed } = await load('pages/records/doubts.js');
 const { headersOf } = await load('pages/records/headers.js');
 const { produceAgain, unusedSchemaNotice } = await load('pages/records/produce.js');
 const { changeCompatibility } = await load('pages/schemas/changes.js');
+const { topicOf } = await load('pages/schemas/users.js');
+const { explainVerdict } = await load('pages/schemas/verdict.js');
 const { createTopic } = await load('pages/topics/changes.js');
 const { Overlays } = await load('widgets/dialog.js');
 const { lossNotice } = await load('widgets/retention.js');
@@ -129,7 +132,7 @@ test('a guessed key is not offered as text', () => {
   assert.deepEqual(offered({ format: 'long', text: '5', guess: 'It has eight bytes.' }), ['same', '']);
 });
 
-test("unsetting a subject's level keeps its other settings", async (context) => {
+test("unsetting a subject's compatibility mode keeps its other settings", async (context) => {
   const changes = serve(context, {
     'config/plain': { compatibilityLevel: 'NONE' },
     'config/grouped': { compatibilityLevel: 'NONE', compatibilityGroup: 'major' },
@@ -182,4 +185,93 @@ test('the dry run of sending back names all doubts of its search', async (contex
 test('a value without a schema gets a warning if the subject is hidden', () => {
   assert.match(textOf(unusedSchemaNotice('t-value', { denied: true })), /may not see whether the subject t-value exists/);
   assert.ok(!unusedSchemaNotice('t-value', { denied: false }));
+});
+
+test('a mistake in JSON is found at its line, and only where JSON.parse finds one', () => {
+  for (const [text, line, message] of [
+    ['{\n"a": 1\n"b": 2}', 2, /comma or }/],
+    ['[\n1,\n]', 2, /No comma/],
+    ['{\n"a": 1,\nb: 2}', 3, /double quotes/],
+    ['{\n"a": "open,\n"b": 2}', 2, /not closed/],
+    ['{\n"a": 01}', 2, /JSON value/],
+    ['{}\n\n{}', 3, /ended/],
+    ['{"a":\n[1', 2, /comma or ]/],
+  ]) {
+    assert.equal(jsonFault(text).line, line, text);
+    assert.match(jsonFault(text).message, message);
+  }
+  const sound = '{"a\\"": [1e3, -0.5, {}, [], null], "b": {"c": "\\u00e9 ,:"}}';
+  for (let at = 0; at < sound.length; at++) {
+    for (const put of ['', ',', '"', ']', '}', ':', '\\', '\n', '\u00a0']) {
+      const text = sound.slice(0, at) + put + sound.slice(at + 1);
+      if (jsonFault(text)) assert.throws(() => JSON.parse(text), text);
+      else JSON.parse(text);
+    }
+  }
+  assert.equal(jsonFault('['.repeat(100_000)), undefined);
+});
+
+test("a node's refusal is placed by its line, its field or its setting", () => {
+  const record = '{\n"id": 1,\n"items": [\n{"id": 2},\n{"id": "x"}\n]}';
+  assert.equal(lineOfRefusal(record, 'Value: the field items[1].id must be a number, not "x"'), 5);
+  assert.equal(lineOfRefusal(record, 'Value: the field items[0].size is missing, and has no default'), 4);
+  assert.equal(lineOfRefusal(record, "Expected ';' at line 3, column 9"), 3);
+  assert.equal(lineOfRefusal(record, 'The node does not answer.'), undefined);
+  const refusal = 'It has 2 error(s):\nInvalid value x for configuration tasks.max: no name\nMissing required configuration "topic"';
+  for (const text of ['name=a\ntasks.max = x', '{"name": "a",\n "tasks.max": "x"}']) {
+    assert.deepEqual(settingFaults(text, refusal), [{ line: 2, message: refusal.split('\n')[1] }]);
+  }
+});
+
+test('a verdict names fields instead of paths, and leaves out the old schema', () => {
+  const explain = (schemaType, schema, old, mode, description) =>
+    explainVerdict(
+      [`{errorType:'X', description:'${description}'}`, '{oldSchemaVersion: 2}', `{oldSchema: '${old}'}`, `{compatibility: '${mode}'}`],
+      { schemaType, schema },
+    );
+  const avro = (...fields) => `{"type": "record", "name": "R", "fields": [\n${fields.join(',\n')}]}`;
+  const inner = (type) => `{"name": "to", "type": ["null", {"type": "record", "name": "A", "fields": [\n{"name": "zip", "type": "${type}"}]}]}`;
+  const id = '{"name": "id", "type": "long"}';
+  const mismatch = (at) => `The type does not match at path '/fields/${at}/type/1/fields/0/type': int`;
+  for (const [mode, at] of [['BACKWARD', 1], ['FORWARD_TRANSITIVE', 0]]) {
+    assert.deepEqual(explain('AVRO', avro(id, inner('int')), avro(inner('string'), id), mode, mismatch(at)), {
+      title: 'The schema is not compatible.',
+      findings: [{ message: 'to.zip: The type does not match: int', line: 4 }],
+      context: `It was compared with version 2, in the compatibility mode ${mode.toLowerCase().replace('_', ' ')}.`,
+    });
+  }
+  const removed = "A field of the old schema has no default at path '/fields/0': id";
+  assert.deepEqual(explain('AVRO', avro(inner('int')), avro(id), 'FULL', removed).findings, [
+    { message: 'id: A field of the old schema has no default', line: undefined },
+  ]);
+  const proto = 'message S {\n  // int32 old = 1;\n  p.T inner = 1;\n}\nmessage T {\n  oneof o {\n    int64 cents = 1;\n  }\n}';
+  assert.deepEqual(explain('PROTOBUF', proto, '', 'FULL', "What is at path '#/S/1/1' has type int64").findings, [
+    { message: 'S.inner.cents: It has type int64', line: 7 },
+  ]);
+  assert.deepEqual(explain('JSON', '{"properties": {\n"a": {}}}', '{}', 'FULL', "What is at path '#/properties/a' is new").findings, [
+    { message: 'a: It is new', line: 2 },
+  ]);
+});
+
+test('an invalid schema is marked where its parser points, and nowhere if that is in doubt', () => {
+  const avro = '{"fields": [\n{"name": "id", "type": "strng"},\n{"name": "id", "type": "strng"},\n{"name": "x y"}]}';
+  for (const [schemaType, schema, message, line] of [
+    ['AVRO', avro, 'Undefined schema: strng', 2],
+    ['AVRO', avro, 'Duplicate field id in record Order: id type:INT pos:1', 3],
+    ['AVRO', avro, 'Illegal character in: x y', 4],
+    ['AVRO', avro, 'No field type: {"name":"x y"}', 4],
+    ['AVRO', avro, 'Invalid default for field id: "a" not a "int"', undefined],
+    ['PROTOBUF', 'message P {\nstring id = 1;\nNope cents = 1;\n}', 'P.cents: "Nope" is not defined.', 3],
+    ['JSON', '{"items": {\n"type": "x"}}', '#/items/type must be one of [array]', 2],
+  ]) {
+    assert.deepEqual(explainVerdict([`Invalid schema: ${message}`], { schemaType, schema }), {
+      title: 'The schema is not valid.',
+      findings: [{ message, line }],
+    });
+  }
+});
+
+test("a subject's topic is known from the serializers' names", () => {
+  const subjects = ['orders-value', 'orders-eu-key', 'orders-shop.Order', 'orders-eu', 'shop.Order'];
+  assert.deepEqual(subjects.map(topicOf), ['orders', 'orders-eu', 'orders', undefined, undefined]);
 });

@@ -116,11 +116,12 @@ const repairDeadLetters = (tab) =>
 
     await tab.visit('topics', { name: 'payments' });
     await tab.ask('Produce');
-    assert.match(await tab.page.getByLabel('Value', { exact: true }).inputValue(), /"amount": 0\.00/);
+    assert.match(await tab.code('Value'), /"amount": 0\.00/);
     await tab.choose('Key format', 'long');
     await tab.fill('Key', '20000000');
-    await tab.fill('Value', '{"amount": 19.999, "day": "2026-12-26"}');
+    await tab.fill('Value', '{"day": "2026-12-26",\n"amount": 19.999\n}');
     await tab.submit('Produce', { text: 'the field amount has more than 2 digits' });
+    await tab.seesFault('19.999', 'more than 2 digits');
     await capture(tab, 'produce');
     await tab.fill('Value', '{"amount": "19.99", "day": "2026-12-26"}');
     await tab.submit('Produce');

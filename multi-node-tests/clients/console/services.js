@@ -81,7 +81,10 @@ async function editConnector(tab) {
   assert.doesNotMatch(await tab.page.locator('main').innerText(), /hunter2|4711/);
   await capture(tab, 'connector-settings');
   await tab.ask('Edit');
-  const shown = await tab.page.getByRole('dialog').getByLabel('Settings').inputValue();
+  const shown = await tab.code('Settings');
+  await tab.fill('Settings', shown.replace('"size": "1"', '"size": one'));
+  await tab.seesFault('"size": one', 'Expected a JSON value');
+  await capture(tab, 'connector-editor');
   await tab.fill('Settings', shown.replace('"size": "1"', '"size": 2'));
   const patch = tab.page.waitForRequest((request) => request.method() === 'PATCH');
   await tab.submit('Save');

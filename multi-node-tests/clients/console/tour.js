@@ -39,12 +39,23 @@ async function signIn(tab) {
   await tab.page.getByText('sends no figures').first().waitFor({ state: 'detached' });
 }
 
+async function nameCluster(tab) {
+  await tab.page.locator('.cluster-tag.unnamed').waitFor();
+  for (const [name, value] of Object.entries({ name: 'production', colour: 'red' })) {
+    await eventually(async () =>
+      assert.ok((await callNode.post('/console/api/settings', { name: `ottla.cluster.${name}`, value })).done),
+    );
+  }
+  await tab.page.locator('.sidebar [data-colour=red]', { hasText: 'production' }).waitFor();
+  assert.match(await tab.page.title(), /^production/);
+}
+
 async function createTopic(tab) {
   await tab.visit('topics');
   await tab.ask('Create topic');
   await tab.fill('Name', 'orders');
   await tab.fill('Partitions', '3');
-  await tab.fill('Copies', '3');
+  await tab.fill('Replicas', '3');
   await capture(tab, 'create-topic');
   await tab.submit('Create', { repeated: /exists/ });
   await tab.visit('topics', { name: 'orders' });
@@ -82,8 +93,12 @@ async function evolveSchema(tab) {
   await tab.submit('Dry run', { text: 'is compatible' });
   await tab.submit('Register');
   await tab.ask('New version');
-  await tab.fill('Schema', order({ name: 'note', type: 'string' }));
+  await tab.fill('Schema', '{\n"type": "record"\n"name": "Order"}');
+  await tab.seesFault('"record"', 'A comma or } is missing');
+  await tab.fill('Schema', JSON.stringify(JSON.parse(order({ name: 'note', type: 'string' })), null, 2));
   await tab.submit('Dry run', { text: 'is not compatible' });
+  await tab.seesFault('"name": "note"', 'note: A field of the new schema has no default');
+  await capture(tab, 'incompatible');
   await tab.fill('Schema', order({ name: 'note', type: 'string', default: '' }));
   await tab.submit('Dry run', { text: 'is compatible' });
   await tab.submit('Register');
@@ -94,6 +109,42 @@ async function evolveSchema(tab) {
     .first()
     .click();
   await tab.page.getByRole('table', { name: 'Differences' }).getByText('"Order"').first().waitFor();
+}
+
+async function traceSchema(tab) {
+  const register = (subject, body) =>
+    eventually(async () => {
+      const { id } = await callNode.post(`/subjects/${subject}/versions`, body);
+      assert.ok(id);
+      return id;
+    });
+  const money = { schema: '{"type": "fixed", "name": "Money", "size": 8}' };
+  const id = await register('money', money);
+  await register('old-money', money);
+  await eventually(async () => assert.ok([undefined, 40404].includes((await callNode('/subjects/old-money', { method: 'DELETE' })).error_code)));
+  await register('orders-shop.Price', { schema: '["null", "Money"]', references: [{ name: 'Money', subject: 'money', version: 1 }] });
+  const link = (name) => tab.page.getByRole('link', { name, exact: true });
+  await tab.visit('schemas');
+  await tab.press('Show deleted');
+  await tab.page.getByRole('row', { name: 'old-money deleted' }).waitFor();
+  await tab.fill('Schema id', '999');
+  await tab.press('Find');
+  await tab.sees('No schema has the id 999');
+  await tab.fill('Schema id', String(id));
+  await tab.press('Find');
+  await tab.sees('old-money, version 1 deleted');
+  await capture(tab, 'schema-by-id');
+  await link('money, version 1').click();
+  await link('orders-shop.Price, version 1').waitFor();
+  await capture(tab, 'schema-users');
+  await tab.visit('schemas', { name: 'old-money' });
+  await tab.sees('This subject is deleted');
+  await tab.visit('topics', { name: 'orders' });
+  await tab.sees(/Cleanup policy\s*delete/);
+  await link('orders-shop.Price').waitFor();
+  await capture(tab, 'topic');
+  await link('orders-shop.Price').click();
+  await tab.page.getByRole('table', { name: 'Used by' }).getByRole('link', { name: 'orders', exact: true }).waitFor();
 }
 
 async function resetGroup(tab) {
@@ -148,7 +199,7 @@ async function loseNode(tab) {
   process.kill(Number(victimPid), 'SIGKILL');
   await victim.sees('Node 3 does not answer');
   await victim.page.close();
-  await tab.sees('3 partitions of orders have too few copies: node 3 is down since');
+  await tab.sees('3 partitions of orders have too few replicas: node 3 is down since');
   await capture(tab, 'problems');
   await tab.visit('topics', { name: 'orders', tab: 'partitions' });
   await tab.sees('End offset');
@@ -182,11 +233,13 @@ runTour(
   [
     signIn,
     checkModules,
+    nameCluster,
     createTopic,
     setWhatHasNoEffect,
     evolveSchema,
     ...recordSteps,
     resetGroup,
+    traceSchema,
     browseLists,
     ...clusterSteps,
     loseNode,

@@ -20,7 +20,7 @@ public final class ConsolePart implements Part {
                             ConfigDef.Type.BOOLEAN,
                             false,
                             ConfigDef.Importance.LOW,
-                            "Samples traffic and lag every 10 s, also while no console is open on this node."));
+                            "Samples the lag of groups every 10 s, also while no console is open on this node."));
 
     @Override
     public String name() {

@@ -4,6 +4,7 @@ import akka.actor.Cancellable;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.console.monitor.BacklogWatch;
 import io.ottla.console.monitor.LagGrowth;
+import io.ottla.console.monitor.TrafficRecorder;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
@@ -13,7 +14,7 @@ import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
 import org.apache.kafka.common.config.ConfigDef;
 
-/** Watches this node's groups and transactions, and gives its sample to the consoles. It runs whatever the node's roles are. */
+/** Watches this node's groups, transactions and traffic, and gives its sample to the consoles. It runs whatever the node's roles are. */
 public final class ProblemsPart implements Part, HealthCheck {
     private static final String PATIENCE = "patience.ms";
     private static final SettingGroup SETTINGS = new SettingGroup(
@@ -63,6 +64,7 @@ public final class ProblemsPart implements Part, HealthCheck {
                 .scheduler()
                 .scheduleWithFixedDelay(
                         interval, interval, watch, node.system().dispatchers().lookup(DispatcherSelector.blocking()));
+        TrafficRecorder.of(node);
         SampleRoute route = new SampleRoute(node);
         return new Running(route, this, () -> {
             timer.cancel();

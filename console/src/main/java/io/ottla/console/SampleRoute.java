@@ -46,7 +46,11 @@ final class SampleRoute implements RouteSource, AutoCloseable {
         if (built == null) {
             pool = new CallPool("ottla-sample", THREADS, QUEUED_CALLS, "This node is asked for too many samples");
             Endpoint endpoint = Endpoint.get(
-                            PeerSamples.PATH, "Sample this node", Endpoint.blocking(pool, call -> sample()))
+                            PeerSamples.PATH,
+                            "Sample this node",
+                            Endpoint.blocking(
+                                    pool, call -> sample(call.query("history").isPresent())))
+                    .asking("history")
                     .needs(call -> {
                         if (!call.caller().equals(PeerSamples.PRINCIPAL)) {
                             throw HttpError.of(
@@ -58,11 +62,12 @@ final class SampleRoute implements RouteSource, AutoCloseable {
         return built;
     }
 
-    private HttpResponse sample() {
+    private HttpResponse sample(boolean withHistory) {
         try {
             return HttpResponse.create()
                     .withEntity(
-                            ContentTypes.APPLICATION_JSON, ConsoleJson.MAPPER.writeValueAsBytes(NodeSample.of(node)));
+                            ContentTypes.APPLICATION_JSON,
+                            ConsoleJson.MAPPER.writeValueAsBytes(NodeSample.of(node, withHistory)));
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }

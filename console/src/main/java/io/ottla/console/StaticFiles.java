@@ -1,5 +1,7 @@
 package io.ottla.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import akka.http.javadsl.model.ContentType;
 import akka.http.javadsl.model.ContentTypes;
 import akka.http.javadsl.model.HttpHeader;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -77,12 +80,17 @@ final class StaticFiles {
     }
 
     private static @Nullable Asset load(String name) {
-        String resource = (name.startsWith(LIBRARIES) ? "/META-INF/resources/" : "static/") + name;
+        Optional<String> module = LibraryModules.find(name);
+        String file = module.orElse(name);
+        String resource = (file.startsWith(LIBRARIES) ? "/META-INF/resources/" : "static/") + file;
         try (InputStream in = StaticFiles.class.getResourceAsStream(resource)) {
             if (in == null) {
                 return null;
             }
-            byte[] plain = in.readAllBytes();
+            byte[] stored = in.readAllBytes();
+            byte[] plain = module.isPresent()
+                    ? LibraryModules.linked(new String(stored, UTF_8)).getBytes(UTF_8)
+                    : stored;
             ByteArrayOutputStream compressed = new ByteArrayOutputStream();
             try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
                 out.write(plain);

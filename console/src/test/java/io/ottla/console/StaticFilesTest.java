@@ -15,13 +15,23 @@ import org.junit.jupiter.api.Test;
 
 class StaticFilesTest {
     private static final String APP = "/console/static/app.js";
-    private static final Pattern REFERENCE = Pattern.compile("(?:src=\"|href=\"|\\} from '|import\\(')([\\w./-]+)");
+    private static final URI EDITOR = URI.create("/console/static/widgets/codemirror.js");
+    private static final Pattern REFERENCE = Pattern.compile("(?:src=\"|href=\"| from '|import\\(')([\\w./-]+)");
 
     @Test
     void everyReferencedFileExistsAndAllFitTheBudget() {
-        Set<URI> seen = new HashSet<>();
+        Set<URI> seen = new HashSet<>(Set.of(EDITOR));
         assertThat(compressedBytes(URI.create("/"), seen)).isLessThan(150_000);
         assertThat(seen).hasSizeGreaterThan(30);
+    }
+
+    @Test
+    void theEditorFindsAllItsModulesInTheJar() {
+        Set<URI> seen = new HashSet<>();
+        assertThat(compressedBytes(EDITOR, seen)).isLessThan(300_000);
+        assertThat(seen).contains(URI.create("/console/static/modules/marijn__find-cluster-break.js"));
+        assertThat(LibraryModules.linked("import elt from 'crelt';\nimport { A } from '@lezer/common';\n// from 'a';"))
+                .isEqualTo("import elt from './crelt.js';\nimport { A } from './lezer__common.js';\n// from 'a';");
     }
 
     private static int compressedBytes(URI file, Set<URI> seen) {

@@ -40,13 +40,16 @@ record TopicViews(Backend backend) {
             "max.message.bytes",
             "compression.type");
 
+    /** The records are null while a leader is silent, and the policy without DESCRIBE_CONFIGS. */
     record TopicRow(
             String name,
             PartitionHealth state,
             int partitions,
             int replicas,
             long sizeBytes,
-            @Nullable Double recordsPerSecond) {}
+            @Nullable Double recordsPerSecond,
+            @Nullable Long records,
+            @Nullable String cleanupPolicy) {}
 
     /** The purpose says what breaks without a topic that Ottla needs. */
     record Topic(
@@ -103,16 +106,19 @@ record TopicViews(Backend backend) {
                 call,
                 backend.visibleTopics(call).stream()
                         .filter(topic -> (internal || !topic.name().startsWith("_")) && search.test(topic.name()))
-                        .map(topic -> row(topic, sample))
+                        .map(topic -> row(call, topic, sample))
                         .sorted(order)
                         .toList());
     }
 
     private static Comparator<TopicRow> order(Call call) {
         return switch (Parameters.choice(
-                call, "sort", "name", "state", "size_bytes", "records_per_second", "partitions")) {
+                call, "sort", "name", "state", "size_bytes", "records_per_second", "partitions", "records")) {
             case "state" -> Comparator.comparing(TopicRow::state);
             case "size_bytes" -> Comparator.comparingLong(TopicRow::sizeBytes).reversed();
+            case "records" ->
+                Comparator.<TopicRow>comparingLong(row -> Objects.requireNonNullElse(row.records(), -1L))
+                        .reversed();
             case "partitions" -> Comparator.comparingInt(TopicRow::partitions).reversed();
             case "records_per_second" ->
                 Comparator.<TopicRow>comparingDouble(row -> Objects.requireNonNullElse(row.recordsPerSecond(), 0.0))
@@ -121,7 +127,7 @@ record TopicViews(Backend backend) {
         };
     }
 
-    private static TopicRow row(ClusterFacts.Topic topic, ClusterSample sample) {
+    private TopicRow row(Call call, ClusterFacts.Topic topic, ClusterSample sample) {
         return new TopicRow(
                 topic.name(),
                 PartitionHealth.worst(topic),
@@ -131,13 +137,17 @@ record TopicViews(Backend backend) {
                         .min()
                         .orElse(0),
                 sample.size(topic.name()),
-                sample.rate(node -> node.topicRecords().getOrDefault(topic.name(), 0L)));
+                sample.rate(node -> node.topicRecords().getOrDefault(topic.name(), 0L)),
+                sample.records(topic),
+                call.rights().may(AclOperation.DESCRIBE_CONFIGS, AclResource.topic(topic.name()))
+                        ? backend.node().facts().cleanupPolicy(topic.name())
+                        : null);
     }
 
     private Topic one(Call call) {
         String name = Parameters.topic(call);
         return new Topic(
-                row(backend.topic(name), backend.monitor().sample()),
+                row(call, backend.topic(name), backend.monitor().sample()),
                 OPERATIONS.stream()
                         .filter(operation -> call.rights().may(operation, AclResource.topic(name)))
                         .toList(),

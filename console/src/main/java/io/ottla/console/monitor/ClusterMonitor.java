@@ -7,22 +7,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Samples the cluster when somebody asks, once for all open consoles, and keeps the history. Thread-safe. */
 public final class ClusterMonitor {
     private static final long MIN_INTERVAL_MS = 2_500;
     private static final long MAX_INTERVAL_MS = 20_000;
-    private static final long TRAFFIC_SPAN_MS = 600_000;
+    private static final long ERRORS_SPAN_MS = 600_000;
 
     private final ClusterFacts facts;
     private final PeerSamples peers;
     private final ReentrantLock sampling = new ReentrantLock();
     private final LagHistory lags = new LagHistory();
     private final NavigableMap<Long, Map<String, Long>> errorsByTime = new ConcurrentSkipListMap<>();
+    private final Map<Integer, TrafficHistory> trafficByNode = new ConcurrentHashMap<>();
     private volatile List<Rates> traffic = List.of();
     private volatile List<ClusterFacts.Voter> voters = List.of();
     private volatile ClusterSample latest = ClusterSample.NONE;
@@ -52,7 +53,7 @@ public final class ClusterMonitor {
         sampling.lock();
         try {
             if (ageMs() >= intervalMs()) {
-                Map<Integer, NodeSample> fresh = peers.collect();
+                Map<Integer, NodeSample> fresh = peers.collect(this::lacksHistory);
                 voters = fresh.size() < facts.nodes().size() ? facts.voters() : List.of();
                 remember(latest.next(System.currentTimeMillis(), fresh));
             }
@@ -72,12 +73,12 @@ public final class ClusterMonitor {
         return voters;
     }
 
-    /** The last ten minutes of traffic, oldest first. */
+    /** The last hour of traffic, oldest first. */
     public List<Rates> traffic() {
         return traffic;
     }
 
-    /** The errors in that traffic, the most frequent first. */
+    /** The errors in the samples of the last ten minutes, the most frequent first. */
     public List<ErrorCount> errors() {
         Map<String, Long> sums = new TreeMap<>();
         errorsByTime.values().forEach(errors -> errors.forEach((key, count) -> sums.merge(key, count, Long::sum)));
@@ -91,6 +92,11 @@ public final class ClusterMonitor {
     /** The last hour of lag. */
     public LagHistory lags() {
         return lags;
+    }
+
+    private boolean lacksHistory(int node) {
+        TrafficHistory history = trafficByNode.get(node);
+        return history == null || history.isBehind(System.currentTimeMillis());
     }
 
     private long ageMs() {
@@ -107,16 +113,13 @@ public final class ClusterMonitor {
 
     private void remember(ClusterSample sample) {
         long nowMs = sample.timeMs();
-        Rates rates = new Rates(
-                nowMs,
-                sample.rate(node -> node.totals().recordsIn()),
-                sample.rate(node -> node.totals().bytesIn()),
-                sample.rate(node -> node.totals().bytesOut()),
-                sample.rate(node -> node.totals().errors()));
-        Stream<Rates> recent =
-                traffic.stream().filter(old -> old.time() < nowMs && old.time() > nowMs - TRAFFIC_SPAN_MS);
-        traffic = Stream.concat(recent, Stream.of(rates)).toList();
-        errorsByTime.keySet().removeIf(time -> time > nowMs || time <= nowMs - TRAFFIC_SPAN_MS);
+        sample.nodes()
+                .forEach((id, node) -> trafficByNode
+                        .computeIfAbsent(id, unused -> new TrafficHistory())
+                        .copy(nowMs, node));
+        trafficByNode.values().removeIf(history -> history.readings(nowMs).isEmpty());
+        traffic = TrafficHistory.sum(nowMs, trafficByNode.values());
+        errorsByTime.keySet().removeIf(time -> time > nowMs || time <= nowMs - ERRORS_SPAN_MS);
         errorsByTime.put(nowMs, sample.newErrors());
         lags.add(nowMs, sample.lags());
         latest = sample;

@@ -1,5 +1,6 @@
 package io.ottla.console.monitor;
 
+import io.ottla.parts.ClusterFacts;
 import io.ottla.parts.Trouble;
 import io.ottla.web.metrics.ShareStats;
 import java.util.HashMap;
@@ -68,6 +69,22 @@ public record ClusterSample(long timeMs, Map<Integer, NodeSample> nodes, Map<Int
         return nodes.values().stream()
                 .mapToLong(node -> node.topicBytes().getOrDefault(topic, 0L))
                 .sum();
+    }
+
+    /** A topic's offsets between start and end; null unless all its leaders have told theirs. */
+    public @Nullable Long records(ClusterFacts.Topic topic) {
+        long sum = 0;
+        for (int leader :
+                topic.partitions().stream().map(ClusterFacts.Partition::leader).collect(Collectors.toSet())) {
+            NodeSample node = nodes.get(leader);
+            Map<String, Long> offsets = node == null ? null : node.topicOffsets();
+            Long own = offsets == null ? null : offsets.get(topic.name());
+            if (own == null) {
+                return null;
+            }
+            sum += own;
+        }
+        return sum;
     }
 
     /** The lag of every group in every partition. */

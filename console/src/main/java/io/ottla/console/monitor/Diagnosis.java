@@ -61,7 +61,7 @@ public final class Diagnosis {
         }
         return List.of(new Problem(
                 CRITICAL,
-                "This node reaches no majority of the metadata voters, so the controller, leaders and copies shown may be out of date",
+                "This node reaches no majority of the metadata voters, so the controller, leaders and replicas shown may be out of date",
                 "Start these nodes, or repair the network to them: " + String.join(", ", silent) + "."));
     }
 
@@ -146,13 +146,13 @@ public final class Diagnosis {
                 : affected.size() + " partitions of " + topic.name() + " have ";
         String symptom = switch (state) {
             case OFFLINE -> "no leader and cannot be read or written";
-            case UNDER_MINIMUM -> "too few copies to accept writes with acks=all";
-            default -> "too few copies";
+            case UNDER_MINIMUM -> "too few replicas to accept writes with acks=all";
+            default -> "too few replicas";
         };
         String cause = names + (blamed.size() == 1 ? " is " : " are ") + (down.isEmpty() ? "not in sync" : "down");
         String remedy = down.isEmpty()
                 ? "If this lasts, check the log, disk and network of " + names + "."
-                : "Start " + names + "; the copies then catch up.";
+                : "Start " + names + "; the replicas then catch up.";
         return new Problem(
                 state == PartitionHealth.UNDER_REPLICATED ? WARNING : CRITICAL,
                 subject + symptom + ": " + cause,

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param queues the share partitions that it leads
  * @param repairs the damaged ranges that it has repaired since its start; null from a node of an earlier release
  * @param errors the counts of error codes, by request and code with a space between them
+ * @param topicOffsets the offsets between start and end of the partitions that it leads; null from a node of an earlier release
+ * @param history its earlier counters, if they were asked for
  */
 public record NodeSample(
         long timeMs,
@@ -35,7 +37,9 @@ public record NodeSample(
         List<Trouble> troubles,
         Map<String, Long> errors,
         List<ShareStats.Partition> queues,
-        @Nullable Long repairs) {
+        @Nullable Long repairs,
+        @Nullable Map<String, Long> topicOffsets,
+        List<TrafficHistory.Reading> history) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
     private static final Set<String> NO_FAILURES = Set.of(
             "DescribeGroups GROUP_ID_NOT_FOUND",
@@ -48,27 +52,33 @@ public record NodeSample(
     private static final Set<String> COUNTED_TWICE = Set.of("FetchConsumer", "FetchFollower");
 
     /** Counters since the node started. */
-    public record Totals(long recordsIn, long bytesIn, long bytesOut, long errors) {}
+    public record Totals(long recordsIn, long bytesIn, long bytesOut, long errors) {
+        /** Those of this node. Cheap, whatever the number of partitions is. */
+        public static Totals of(BrokerStats stats) {
+            BrokerStats.Traffic traffic = stats.traffic();
+            long errors =
+                    failures(stats).values().stream().mapToLong(Long::longValue).sum();
+            return new Totals(traffic.messagesIn(), traffic.bytesIn(), traffic.bytesOut(), errors);
+        }
+    }
 
     /** A group's lag in one partition; -1 if the partition's end is unknown. */
     public record Lag(String group, String topic, int partition, long records) {}
 
-    /** A node of an earlier release sends no troubles, errors or queues. */
+    /** A node of an earlier release sends no troubles, errors, queues or history. */
     public NodeSample {
         troubles = Objects.requireNonNullElse(troubles, List.of());
         errors = Objects.requireNonNullElse(errors, Map.of());
         queues = Objects.requireNonNullElse(queues, List.of());
+        history = Objects.requireNonNullElse(history, List.of());
     }
 
     /** Samples this node. Blocks. */
-    public static NodeSample of(PartContext node) {
+    public static NodeSample of(PartContext node, boolean withHistory) {
         CompletableFuture<List<Trouble>> troubles = NodeTroubles.of(node).collect();
         ClusterFacts facts = node.facts();
         BrokerStats stats = facts.stats();
         BrokerStats.Groups groups = stats.groups();
-        BrokerStats.Traffic traffic = stats.traffic();
-        Map<String, Long> errors = errors(stats);
-        long errorCount = errors.values().stream().mapToLong(Long::longValue).sum();
         Map<String, Long> records = new HashMap<>();
         stats.topics()
                 .forEach(topic -> records.put(topic.topic(), topic.traffic().messagesIn()));
@@ -80,7 +90,7 @@ public record NodeSample(
                 .toList();
         return new NodeSample(
                 System.currentTimeMillis(),
-                new Totals(traffic.messagesIn(), traffic.bytesIn(), traffic.bytesOut(), errorCount),
+                Totals.of(stats),
                 records,
                 bytes,
                 facts.disks(),
@@ -88,16 +98,31 @@ public record NodeSample(
                 lags,
                 stats.trouble().warnings(),
                 troubles.join(),
-                errors,
+                failures(stats),
                 stats.shares().partitions(),
-                stats.replicas().holesRepaired());
+                stats.replicas().holesRepaired(),
+                offsets(stats),
+                withHistory ? TrafficRecorder.of(node).readings() : List.of());
     }
 
-    private static Map<String, Long> errors(BrokerStats stats) {
+    private static Map<String, Long> offsets(BrokerStats stats) {
+        Map<String, Long> offsets = new HashMap<>();
+        stats.partitions()
+                .forEach(one -> one.currentOffset()
+                        .ifPresent(end -> offsets.merge(
+                                one.topic(),
+                                Math.max(0, end - one.oldestOffset().orElse(end)),
+                                Long::sum)));
+        return offsets;
+    }
+
+    private static Map<String, Long> failures(BrokerStats stats) {
         Map<String, Long> errors = new HashMap<>();
-        stats.requests().stream()
-                .filter(api -> !COUNTED_TWICE.contains(api.api()))
-                .forEach(api -> api.errors().forEach((code, count) -> errors.put(api.api() + " " + code, count)));
+        stats.errors().forEach((api, counts) -> {
+            if (!COUNTED_TWICE.contains(api)) {
+                counts.forEach((code, count) -> errors.put(api + " " + code, count));
+            }
+        });
         errors.keySet().removeIf(key -> key.endsWith(" NONE") || NO_FAILURES.contains(key));
         return errors;
     }

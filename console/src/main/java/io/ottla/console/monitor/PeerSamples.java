@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,22 +37,26 @@ public final class PeerSamples {
         client = new PeerClient(node.system(), node.peers(), node.peerTls());
     }
 
-    /** Blocks. Nodes that do not answer in time are left out. */
-    Map<Integer, NodeSample> collect() {
+    /** Blocks. Nodes that do not answer in time are left out. The chosen ones add their history. */
+    Map<Integer, NodeSample> collect(IntPredicate withHistory) {
         int ownId = node.peers().ownId();
         Map<Integer, CompletableFuture<byte[]>> asked = new HashMap<>();
         for (ClusterFacts.Node peer : node.facts().nodes()) {
             if (peer.up() && peer.id() != ownId) {
                 asked.put(
                         peer.id(),
-                        client.send(peer.id(), PATH, HttpRequest.create(), PRINCIPAL)
+                        client.send(
+                                        peer.id(),
+                                        withHistory.test(peer.id()) ? PATH + "?history=true" : PATH,
+                                        HttpRequest.create(),
+                                        PRINCIPAL)
                                 .thenCompose(this::body)
                                 .toCompletableFuture()
                                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS));
             }
         }
         Map<Integer, NodeSample> samples = new TreeMap<>();
-        samples.put(ownId, NodeSample.of(node));
+        samples.put(ownId, NodeSample.of(node, withHistory.test(ownId)));
         asked.forEach((id, body) -> {
             try {
                 samples.put(id, ConsoleJson.MAPPER.readValue(body.join(), NodeSample.class));

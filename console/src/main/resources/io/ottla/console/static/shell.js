@@ -6,6 +6,7 @@ import { activeTheme, toggleTheme } from './core/theme.js';
 import { h, useErrorBoundary, useEffect, useLayoutEffect, useRef, useState } from './core/view.js';
 import { OverviewPage } from './pages/overview.js';
 import { brand, button, notice, pageHeader } from './widgets/blocks.js';
+import { ClusterTag, useCluster } from './widgets/cluster.js';
 import { Overlays } from './widgets/dialog.js';
 
 /** For each section: its label, the names of the pages for its list and for one item, and its icon. */
@@ -41,7 +42,7 @@ function Sidebar({ current, problems }) {
   return h(
     'aside.sidebar',
     null,
-    brand(),
+    h('header', null, brand(), h(ClusterTag)),
     h('nav', { 'aria-label': 'Main' }, SECTIONS.map(entry)),
     h(
       'footer',
@@ -85,14 +86,17 @@ export function Shell() {
   const pages = usePages(!plots || Boolean(overview.data));
   const main = useRef();
   inUtc.use();
+  const { cluster_name: cluster, cluster_colour: colour } = useCluster();
   useLayoutEffect(() => {
-    document.title = [query.name, section?.label, 'Ottla'].filter(Boolean).join(' · ');
+    document.title = [cluster, query.name, section?.label, 'Ottla'].filter(Boolean).join(' · ');
+  }, [cluster, page, query.name]);
+  useLayoutEffect(() => {
     main.current.focus();
     scrollTo(0, 0);
   }, [page, query.name]);
   return h(
     'div.shell',
-    null,
+    { 'data-colour': colour },
     button('Skip to content', () => main.current.focus(), { class: 'skip' }),
     h(Sidebar, { current: page, problems: overview.data?.problems.length }),
     h(

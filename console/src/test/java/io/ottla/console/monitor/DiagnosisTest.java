@@ -39,9 +39,9 @@ class DiagnosisTest {
                 .extracting(Diagnosis.Problem::message)
                 .containsExactly(
                         "1 partition of d has no leader and cannot be read or written: node 3 is down",
-                        "1 partition of c has too few copies to accept writes with acks=all: node 3 is down",
-                        "1 partition of a has too few copies: node 3 is down",
-                        "1 partition of b has too few copies: node 2 is not in sync");
+                        "1 partition of c has too few replicas to accept writes with acks=all: node 3 is down",
+                        "1 partition of a has too few replicas: node 3 is down",
+                        "1 partition of b has too few replicas: node 2 is not in sync");
         assertThat(problems.get(0).since()).isEqualTo(77L);
     }
 

@@ -3,6 +3,7 @@ package io.ottla.console.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.ottla.console.monitor.ClusterMonitor.Rates;
 import io.ottla.parts.ClusterFacts;
 import io.ottla.web.health.NodeWarnings;
 import java.io.IOException;
@@ -50,6 +51,74 @@ class HistoryTest {
     }
 
     @Test
+    void theFirstViewHasTheLastHourOfAllNodesWhateverTheirClocksSay() {
+        long nowMs = START + 7_200_000;
+        // A timer with a fixed delay falls behind, and skips a step now and then.
+        List<Rates> points = TrafficHistory.sum(
+                nowMs, List.of(copyOfSteadyNode(nowMs, 0, 10_000, 5), copyOfSteadyNode(nowMs, -500_000, 11_000, 2)));
+
+        assertThat(points).hasSizeBetween(TrafficHistory.STEPS - 4, TrafficHistory.STEPS);
+        assertThat(points.subList(2, points.size()))
+                .extracting(Rates::recordsIn)
+                .containsOnly(7.0);
+        assertThat(points.get(points.size() - 1).time()).isEqualTo(nowMs);
+    }
+
+    /** Two hours of a node that takes some records a second, as a console gets them with its first sample. */
+    private static TrafficHistory copyOfSteadyNode(long nowMs, long skewMs, long intervalMs, long rate) {
+        TrafficHistory own = new TrafficHistory();
+        for (long timeMs = START; timeMs < nowMs; timeMs += intervalMs) {
+            own.add(timeMs + skewMs, totals((timeMs - START) / 1000 * rate));
+        }
+        assertThat(own.readings(nowMs + skewMs)).hasSizeLessThanOrEqualTo(TrafficHistory.STEPS);
+        TrafficHistory copy = new TrafficHistory();
+        copy.copy(nowMs, sample(nowMs + skewMs, (nowMs - START) / 1000 * rate, own.readings(nowMs + skewMs)));
+        return copy;
+    }
+
+    @Test
+    void trafficFromBeforeARestartStaysAndTheTimeBetweenIsAGap() {
+        TrafficHistory copy = new TrafficHistory();
+        copy.copy(START, sample(START, 100, List.of()));
+        copy.copy(START + 10_000, sample(START + 10_000, 130, List.of()));
+        assertThat(copy.isBehind(START + 20_000)).isFalse();
+        assertThat(copy.isBehind(START + 60_000)).isTrue();
+
+        copy.copy(
+                START + 310_000,
+                sample(START + 310_000, 10, List.of(new TrafficHistory.Reading(START + 300_000, totals(0)))));
+
+        assertThat(TrafficHistory.sum(START + 310_000, List.of(copy)))
+                .extracting(Rates::recordsIn)
+                .containsExactly(3.0, null, 1.0);
+        assertThat(TrafficHistory.sum(START + 4_000_000, List.of(copy))).isEmpty();
+    }
+
+    @Test
+    void aTopicsRecordsAreKnownOnlyFromAllItsLeaders() {
+        ClusterFacts.Topic topic = new ClusterFacts.Topic("myTopic", List.of(ledBy(0, 1), ledBy(1, 2), ledBy(2, 2)));
+
+        assertThat(ClusterSample.NONE
+                        .next(START, Map.of(1, sample(0, 5), 2, sample(0, 7), 3, sample(0, 90)))
+                        .records(topic))
+                .isEqualTo(12);
+        assertThat(ClusterSample.NONE.next(START, Map.of(1, sample(0, 5))).records(topic))
+                .isNull();
+    }
+
+    private static ClusterFacts.Partition ledBy(int id, int leader) {
+        return new ClusterFacts.Partition(id, leader, List.of(leader), List.of(leader), 1);
+    }
+
+    @Test
+    void aNodeOfAnEarlierReleaseSendsNoHistory() throws IOException {
+        assertThat(ConsoleJson.MAPPER
+                        .readValue("{\"time_ms\":1}", NodeSample.class)
+                        .history())
+                .isEmpty();
+    }
+
+    @Test
     void aSampleSurvivesJson() throws IOException {
         JsonMapper json = ConsoleJson.MAPPER;
         assertThat(json.readValue(json.writeValueAsBytes(sample(1, 2)), NodeSample.class))
@@ -75,9 +144,17 @@ class HistoryTest {
     }
 
     private static NodeSample sample(long timeMs, long records) {
+        return sample(timeMs, records, List.of(new TrafficHistory.Reading(0, totals(0))));
+    }
+
+    private static NodeSample.Totals totals(long records) {
+        return new NodeSample.Totals(records, 0, 0, 0);
+    }
+
+    private static NodeSample sample(long timeMs, long records, List<TrafficHistory.Reading> history) {
         return new NodeSample(
                 timeMs,
-                new NodeSample.Totals(records, 0, 0, 0),
+                totals(records),
                 Map.of("myTopic", records),
                 Map.of(),
                 List.of(new ClusterFacts.Disk("logs", false, 9, 5)),
@@ -87,6 +164,8 @@ class HistoryTest {
                 List.of(),
                 Map.of("Produce NOT_ENOUGH_REPLICAS", records),
                 List.of(),
-                0L);
+                0L,
+                Map.of("myTopic", records),
+                history);
     }
 }

@@ -67,7 +67,9 @@ class WarningProblemsTest {
                 List.of(),
                 Map.of(),
                 List.of(),
-                0L);
+                0L,
+                Map.of(),
+                List.of());
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }
 }

@@ -12,6 +12,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,6 +74,35 @@ class ConsoleApiTest {
         assertThat(get("topics/orders/settings").toString())
                 .contains("retention.ms", "retain")
                 .doesNotContain("<code>");
+    }
+
+    @Test
+    void listsRecordCountsAndOnlyThePoliciesThatTheCallerMaySee() throws Exception {
+        long records = get("topics/orders/use").path("records").asLong();
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(get("topics?search=orders")
+                                .at("/data/0/records")
+                                .asLong())
+                        .isPositive()
+                        .isEqualTo(records));
+        assertThat(get("topics?sort=records").findValues("records").stream().map(JsonNode::asLong))
+                .isSortedAccordingTo(Comparator.reverseOrder());
+        assertThat(get("topics/orders").at("/summary/cleanup_policy").asText()).isEqualTo("delete");
+        String topics = "/v3/clusters/" + get("session").path("cluster_id").asText() + "/topics";
+        call(201, "admin", topics, "{'topic_name':'_kept','configs':[{'name':'cleanup.policy','value':'compact'}]}");
+        assertThat(get("topics/_kept").at("/summary/cleanup_policy").asText()).isEqualTo("compact");
+        assertThat(call(200, "bob", API + "topics", "")
+                        .at("/data/0/cleanup_policy")
+                        .isNull())
+                .isTrue();
+    }
+
+    @Test
+    void theHistoryHasTheRecordsFromBeforeAnybodyLooked() throws Exception {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(
+                                get("overview?history=true").path("history").findValues("records_in"))
+                        .anyMatch(rate -> rate.asDouble() > 0));
     }
 
     @Test

@@ -22,6 +22,9 @@ public interface ClusterFacts {
     /** One topic. */
     Optional<Topic> topic(String name);
 
+    /** A topic's {@code cleanup.policy}: its own, or else the default. */
+    String cleanupPolicy(String topic);
+
     /** The brokers that go on leading although this node cannot reach them. Its parts should leave their work to other nodes. */
     List<Integer> lostLeaders();
 

@@ -167,7 +167,8 @@ class ProtobufSerdeTest {
         assertThatThrownBy(() -> serde.deserializer().deserialize("t", cut)).isInstanceOf(SerializationException.class);
         assertThatThrownBy(() -> serde.deserializer().deserialize("t", noSuchMessage))
                 .isInstanceOf(SerializationException.class)
-                .hasMessageContaining("no such message");
+                .hasMessageContaining("no such message")
+                .hasMessageContaining("left out the indexes");
         assertThatThrownBy(() -> serde.deserializer().deserialize("t", deep))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining("deep");

@@ -120,6 +120,13 @@ public final class NodeFacts implements ClusterFacts {
         return broker.metadata().image().topics().topic(name).map(this::describe);
     }
 
+    @Override
+    public String cleanupPolicy(String topic) {
+        String own =
+                broker.metadata().image().config(ConfigResource.topic(topic)).get("cleanup.policy");
+        return own != null ? own : String.join(",", broker.settings().get().getList("log.cleanup.policy"));
+    }
+
     private Topic describe(TopicImage topic) {
         int minInSync = TopicSettings.minInSyncReplicas(
                 broker.metadata().image().config(ConfigResource.topic(topic.name())),

@@ -168,6 +168,13 @@ public final class NodeStats implements BrokerStats {
     }
 
     @Override
+    public Map<String, Map<String, Long>> errors() {
+        Map<String, Map<String, Long>> errors = new HashMap<>();
+        requests.byRequestName().forEach((api, counted) -> errors.put(api, counted.errors()));
+        return errors;
+    }
+
+    @Override
     public Network network() {
         Map<String, Integer> connections = new HashMap<>();
         for (var listener : broker.settings().get().listeners()) {

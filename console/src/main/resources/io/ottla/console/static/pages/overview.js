@@ -23,7 +23,7 @@ const NODES = [
   column('State', (node) => badge(node.state)),
   column('Address', (node) => h('code', null, node.address)),
   numberColumn('Leaders', 'leaders'),
-  numberColumn('Copies', 'replicas'),
+  numberColumn('Replicas', 'replicas'),
   numberColumn('Data', 'size_bytes', formatBytes),
   column('Disk', disk),
 ];

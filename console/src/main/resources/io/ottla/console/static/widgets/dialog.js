@@ -2,6 +2,7 @@ import { refreshAll } from '../core/polling.js';
 import { route } from '../core/router.js';
 import { createStore, h, useEffect, useLayoutEffect, useRef, useState } from '../core/view.js';
 import { button } from './blocks.js';
+import { ClusterTag } from './cluster.js';
 import { useForm } from './form.js';
 
 const TOAST_MS = 6000;
@@ -12,7 +13,7 @@ const toast = createStore('');
  * Asks once before a change. Every change in the console goes through here.
  *
  * - `title`, `effect`, `verb`, `danger`: the question, what will happen, and the button.
- * - `initial`, `fields(field, values)`: the inputs, if any.
+ * - `initial`, `fields(field, values, dryRunResult)`: the inputs, if any.
  * - `dryRun(values)`: optional first step. It returns `{ view, blocked, ... }`; an edit discards it.
  * - `lost`: the name of what the change destroys. The user must type it. A function of the values, or a dry run's
  *   result, may name it too.
@@ -24,7 +25,7 @@ export const confirmChange = (change) => pending.set(change);
 export const showResult = (title, view) => pending.set({ title, view });
 
 /** A native modal dialog, which traps the focus and closes on Escape. */
-export function Modal({ title, wide, onClose, children }) {
+export function Modal({ title, wide, tag, onClose, children }) {
   const element = useRef();
   useLayoutEffect(() => {
     const opener = document.activeElement;
@@ -34,7 +35,7 @@ export function Modal({ title, wide, onClose, children }) {
   return h(
     'dialog',
     { ref: element, class: wide && 'wide', 'aria-label': title, onClose },
-    h('div.stack', null, h('h2', null, title), children),
+    h('div.stack', null, h('header.spread', null, h('h2', null, title), tag), children),
   );
 }
 
@@ -63,12 +64,12 @@ function Confirmation({ change }) {
   const onClick = (event) => event.detail > 1 && event.preventDefault();
   return h(
     Modal,
-    { title, wide, onClose: close },
+    { title, wide, tag: h(ClusterTag), onClose: close },
     h(
       'form.stack',
       { onSubmit: form.submit(proceed) },
       h('p.muted', null, effect),
-      fields?.(form.field, form.values),
+      fields?.(form.field, form.values, plan),
       plan?.view,
       needsName && typed.field('name', 'Type the name to confirm', { hint: lost, autocomplete: 'off' }),
       form.problem,

@@ -1,8 +1,9 @@
 import { changeQuery } from '../core/router.js';
 import { h, useId, useState } from '../core/view.js';
 import { notice } from './blocks.js';
+import { Editor } from './editor.js';
 
-function Field({ label, hint, options, suggestions, ...props }) {
+function Field({ label, hint, options, suggestions, refusal, refusedAs = '', ...props }) {
   const id = useId();
   const control = { id, spellcheck: false, 'aria-describedby': hint ? `${id}-hint` : undefined, ...props };
   if (suggestions) Object.assign(control, { list: `${id}-list`, autocomplete: 'off' });
@@ -10,7 +11,9 @@ function Field({ label, hint, options, suggestions, ...props }) {
     'div.field',
     null,
     h('label', { for: id }, label),
-    options ? h('select', control, optionsOf(options)) : h(props.rows ? 'textarea' : 'input', control),
+    props.code && h(Editor, { ...control, label, refusal: refusal?.startsWith(refusedAs) ? refusal : undefined }),
+    options && h('select', control, optionsOf(options)),
+    !props.code && !options && h(props.rows ? 'textarea' : 'input', control),
     suggestions && h('datalist', { id: `${id}-list` }, optionsOf(suggestions)),
     hint && h('small', { id: `${id}-hint` }, hint),
   );
@@ -30,10 +33,13 @@ export function querySelect(label, name, value, options) {
   );
 }
 
-/** The state of a form. `field` renders an input (with `suggestions`), a select box (`options`) or a text area (`rows`). */
+/**
+ * The state of a form. `field` renders an input (with `suggestions`), a select box (`options`), a text area (`rows`) or
+ * an editor (`rows` and `code`). An editor is shown the refusals of its text that begin with its `refusedAs`.
+ */
 export function useForm(initial = {}) {
   const [values, setValues] = useState(initial);
-  const [{ busy, error }, setProgress] = useState({});
+  const [{ busy, error, sent }, setProgress] = useState({});
   const edit =
     (name) =>
     ({ target: { value } }) => {
@@ -44,7 +50,14 @@ export function useForm(initial = {}) {
     busy,
     problem: error && notice('critical', error.message),
     field: (name, label, props) =>
-      h(Field, { key: name, label, value: values[name] ?? '', onInput: edit(name), ...props }),
+      h(Field, {
+        key: name,
+        label,
+        value: values[name] ?? '',
+        onInput: edit(name),
+        refusal: sent?.[name] === values[name] ? error?.message : undefined,
+        ...props,
+      }),
     submit: (action) => async (event) => {
       event.preventDefault();
       if (busy) return;
@@ -53,7 +66,7 @@ export function useForm(initial = {}) {
         await action(values);
         setProgress({});
       } catch (caught) {
-        setProgress({ error: caught });
+        setProgress({ error: caught, sent: values });
       }
     },
   };

@@ -13,6 +13,9 @@ function timeLabels(_, ticks, _axis, _space, stepSeconds) {
   return ticks.map((seconds) => formatTime(seconds * 1000).slice(from, to));
 }
 
+/** At least a minute, also without points. */
+const timeRange = (min, max) => [Math.min(min ?? max, max - 60), max];
+
 function options(element, { series, format, bars }, onHover) {
   const style = getComputedStyle(element);
   const rem = parseFloat(style.fontSize);
@@ -31,7 +34,7 @@ function options(element, { series, format, bars }, onHover) {
     legend: { show: false },
     cursor: { y: false, drag: { x: false } },
     scales: {
-      x: { range: (_, min, max) => [Math.min(min, max - 60), max] },
+      x: { range: (_, min, max) => timeRange(min, max ?? Date.now() / 1000) },
       y: { range: (_, _min, max) => [0, Math.max(1, max * 1.1)] },
     },
     axes: [

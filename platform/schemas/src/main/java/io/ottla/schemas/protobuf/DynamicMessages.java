@@ -31,7 +31,10 @@ public final class DynamicMessages {
             throws IOException {
         List<Descriptor> possible = possibleTypes(file, path);
         if (possible.isEmpty()) {
-            throw new MalformedRecord("is message " + path + " of a schema that has no such message");
+            throw new MalformedRecord(
+                    "has the message indexes " + path
+                            + ", and its schema has no such message. Its writer may have left out the"
+                            + " indexes that must follow the schema id, as KafkaJS's registry client does; read the record as bytes, and give the writer another serializer");
         }
         if (possible.size() == 1) {
             return DynamicMessage.parseFrom(possible.get(0), in);

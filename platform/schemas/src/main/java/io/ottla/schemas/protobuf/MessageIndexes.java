@@ -70,7 +70,8 @@ public final class MessageIndexes {
     public static List<Integer> read(CodedInputStream in) throws IOException {
         int count = in.readSInt32();
         if (count < 0 || count > MAX_DEPTH) {
-            throw new MalformedRecord("names a message that is nested " + count + " deep");
+            throw new MalformedRecord("names a message that is nested " + count
+                    + " deep. Its writer may have left out the message indexes that must follow the schema id");
         }
         List<Integer> path = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * The broker's counters and states as {@link BrokerMetrics} wants to read them; the node adapts its broker to this. Each
@@ -36,6 +37,11 @@ public interface BrokerStats {
 
     /** The requests answered so far, one element for each API that was ever called. */
     Collection<Requests> requests();
+
+    /** The error counts of those requests by API. It spares the work for their latencies. */
+    default Map<String, Map<String, Long>> errors() {
+        return requests().stream().collect(Collectors.toMap(Requests::api, Requests::errors));
+    }
 
     /** The sockets of the Kafka port. */
     Network network();

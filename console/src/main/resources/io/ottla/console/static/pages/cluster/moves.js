@@ -44,13 +44,13 @@ export function moveReplicas(topic) {
       placement
         ? field('replicas', 'Replicas', { required: true, hint: 'Node ids, with the preferred leader first.' })
         : [
-            field('factor', 'Copies', { type: 'number', min: 1, placeholder: 'As now' }),
+            field('factor', 'Replicas', { type: 'number', min: 1, placeholder: 'As now' }),
             field('nodes', 'On the nodes', { placeholder: 'Any', hint: 'Node ids, separated by commas.' }),
           ],
       field('throttle', 'Throttle', THROTTLE),
     ],
     async dryRun({ partitions, placement, replicas, factor, nodes }) {
-      if (!placement && !factor && !nodes) throw new Error('Give the number of copies, the nodes or both.');
+      if (!placement && !factor && !nodes) throw new Error('Give the number of replicas, the nodes or both.');
       const wish = placement
         ? { replicas: numbers(replicas, 'Replicas') }
         : { factor: Number(factor) || null, nodes: numbers(nodes, 'On the nodes') };

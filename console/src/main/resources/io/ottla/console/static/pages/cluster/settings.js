@@ -95,11 +95,11 @@ export function SettingsCard({ node }) {
 
 function changeLevel(node, { name, value }) {
   confirmChange({
-    title: `Change the level of ${name}`,
+    title: `Change the log level of ${name}`,
     effect: `Applies to node ${node} until it restarts.`,
     verb: 'Change',
     initial: { value },
-    fields: (field) => field('value', 'Level', { options: LEVELS }),
+    fields: (field) => field('value', 'Log level', { options: LEVELS }),
     run: (values) => post('settings', { node: Number(node), loggers: true, name, value: values.value }),
   });
 }
@@ -107,7 +107,7 @@ function changeLevel(node, { name, value }) {
 export function LogLevelsCard({ node }) {
   const result = usePolling(consoleApi('settings', { node, loggers: true }), 5000);
   const columns = withActions(
-    [proseColumn('Logger', (row) => h('code', null, row.name)), column('Level', (row) => row.value)],
+    [proseColumn('Logger', (row) => h('code', null, row.name)), column('Log level', (row) => row.value)],
     result.data?.editable,
     (row) => rowButton('Change', row.name, () => changeLevel(node, row)),
   );

@@ -73,6 +73,7 @@ export function createConnector() {
       h(PluginField, { field }),
       field('settings', 'Settings', {
         rows: 8,
+        code: 'settings',
         hint: 'Properties or JSON, as ottla connect create takes them. They may name the connector and its class.',
       }),
     ],
@@ -95,7 +96,7 @@ export function alterConnectorOffsets(name, current) {
     verb: 'Change',
     danger: true,
     initial: { offsets: JSON.stringify(current, null, 2) },
-    fields: (field) => field('offsets', 'Offsets', { rows: 14 }),
+    fields: (field) => field('offsets', 'Offsets', { rows: 14, code: 'json' }),
     run: ({ offsets }) => request('PATCH', connectorApi(name, '/offsets'), requireJson(offsets, 'Offsets')),
   });
 }

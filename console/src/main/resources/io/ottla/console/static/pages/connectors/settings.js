@@ -42,8 +42,9 @@ function editSettings(name, shown) {
     verb: 'Save',
     wide: true,
     initial: { settings: JSON.stringify(shown, null, 2) },
-    fields: (field) => field('settings', 'Settings', { rows: 16, required: true, hint: 'JSON or properties.' }),
+    fields: (field) => field('settings', 'Settings', { rows: 16, code: 'settings', hint: 'JSON or properties.' }),
     async run({ settings }) {
+      if (!settings.trim()) throw new Error('A connector needs settings.');
       const patch = patchOf(shown, parseConnector(settings));
       if (Object.keys(patch).length === 0) return 'Nothing was changed.';
       await request('PATCH', connectorApi(name, '/config'), patch);

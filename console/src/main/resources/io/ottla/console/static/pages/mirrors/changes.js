@@ -91,7 +91,7 @@ export const mirrorButtons = (name) =>
 export function createLink() {
   confirmChange({
     title: 'Create a link',
-    effect: 'Creates read-only copies of the chosen topics here and keeps them up to date.',
+    effect: 'Creates read-only mirrors of the chosen topics here and keeps them up to date.',
     verb: 'Create',
     fields: (field) => [
       field('name', 'Name', { required: true }),
@@ -139,7 +139,7 @@ export function deleteLink(name) {
 export function unfreezeTopic() {
   confirmChange({
     title: 'Unfreeze a topic',
-    effect: 'Lets producers write again to a topic that a promotion made read-only. It then diverges from its copy.',
+    effect: 'Lets producers write again to a topic that a promotion made read-only. It then diverges from its mirror.',
     verb: 'Unfreeze',
     danger: true,
     fields: (field) => field('topic_name', 'Topic', { required: true }),

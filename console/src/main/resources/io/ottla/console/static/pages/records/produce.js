@@ -61,7 +61,7 @@ function inputs(field, values, part, original) {
     format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
     format === 'schema' &&
       field(`${part}Version`, `${part} version`, { type: 'number', min: 1, placeholder: own ?? 'Newest' }),
-    typed && field(part, part, { rows: 8 }),
+    typed && field(part, part, { rows: 8, code: /^(schema|json)$/.test(format) ? 'json' : 'text', refusedAs: `${part}: ` }),
     format === 'schema' && subject && h(SchemaHint, { subject, version: values[`${part}Version`] || own, used: true }),
     format !== 'null' && used !== usual && h(SchemaHint, { subject: usual }),
   );

@@ -4,7 +4,7 @@ import { navigate } from '../../core/router.js';
 import { notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 
-const LEVELS = {
+const MODES = {
   '': "The registry's default",
   BACKWARD: 'Backward: a new version reads records of the last one',
   BACKWARD_TRANSITIVE: 'Backward transitive: it reads those of all earlier ones',
@@ -16,29 +16,29 @@ const LEVELS = {
 };
 const KINDS = { '': 'Soft: the ids still decode records', true: 'Permanent' };
 
-export function changeCompatibility(subject, level) {
+export function changeCompatibility(subject, mode) {
   confirmChange({
-    title: `Change the compatibility of ${subject}`,
-    effect: 'New versions are checked by this level. The existing ones stay.',
+    title: `Change the compatibility mode of ${subject}`,
+    effect: 'New versions are checked in this mode. The existing ones stay.',
     verb: 'Change',
-    initial: { compatibility: level },
-    fields: (field) => field('compatibility', 'Level', { options: LEVELS }),
+    initial: { compatibility: mode },
+    fields: (field) => field('compatibility', 'Compatibility mode', { options: MODES }),
     async run(values) {
       if (values.compatibility) return request('PUT', path`config/${subject}`, values);
-      return unsetLevel(subject);
+      return unsetMode(subject);
     },
   });
 }
 
-/** A deletion would also take the metadata and the rules. A configuration that stays inherits no level, so it gets the default's. */
-async function unsetLevel(subject) {
+/** A deletion would also take the metadata and the rules. A configuration that stays inherits no mode, so it gets the default's. */
+async function unsetMode(subject) {
   const own = await request('GET', path`config/${subject}`).catch(unless404);
   if (Object.keys(own ?? {}).every((name) => name === 'compatibilityLevel'))
     return request('DELETE', path`config/${subject}`).catch(unless404);
   const context = subject.match(/^:\.[^:]*:/)?.[0];
   const inherited = await request('GET', `${context ? path`config/${context}` : 'config'}?defaultToGlobal=true`);
   await request('PUT', path`config/${subject}`, { compatibility: inherited.compatibilityLevel });
-  return 'The other settings stay. So the level is a copy of the default, and does not follow its changes.';
+  return `The subject has other settings too, so it cannot follow the default. Its mode is now ${inherited.compatibilityLevel}.`;
 }
 
 /** What is to be removed is not there. */
@@ -62,30 +62,32 @@ const kindFields = (field, { permanent }) => [
     ),
 ];
 
-export function deleteSubject(subject, versions) {
+export function deleteSubject(subject, versions, softDeleted) {
   confirmChange({
     title: `Delete ${subject}`,
     effect: `The subject and its ${formatAmount(versions.length, 'version')} will be lost. Producers that look it up fail.`,
     verb: 'Delete',
     danger: true,
     lost: subject,
+    initial: { permanent: softDeleted ? 'true' : '' },
     fields: kindFields,
     run: ({ permanent }) => remove(path`subjects/${subject}`, permanent).then(() => navigate('schemas')),
   });
 }
 
-export function deleteVersion(subject, versions, chosen) {
+/** `versions` maps each number to its label. */
+export function deleteVersion(subject, versions, chosen, softDeleted) {
   confirmChange({
     title: `Delete a version of ${subject}`,
     effect: 'The version will be lost. Producers that look it up fail, and new versions are not checked against it.',
     verb: 'Delete',
     danger: true,
     lost: subject,
-    initial: { version: chosen },
+    initial: { version: chosen, permanent: softDeleted ? 'true' : '' },
     fields: (field, values) => [field('version', 'Version', { options: versions }), kindFields(field, values)],
     async run({ version, permanent }) {
       await remove(path`subjects/${subject}/versions/${version}`, permanent);
-      navigate('schemas', versions.length > 1 ? { name: subject } : {});
+      navigate('schemas', Object.keys(versions).length > 1 ? { name: subject } : {});
     },
   });
 }

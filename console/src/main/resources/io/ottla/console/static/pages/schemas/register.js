@@ -2,6 +2,7 @@ import { path, request } from '../../core/api.js';
 import { indentJson, requireJson } from '../../core/format.js';
 import { navigate } from '../../core/router.js';
 import { h } from '../../core/view.js';
+import { explainVerdict } from './verdict.js';
 import { notice } from '../../widgets/blocks.js';
 import { confirmChange } from '../../widgets/dialog.js';
 
@@ -20,12 +21,15 @@ async function checkCompatibility(values) {
     body(values),
   );
   if (verdict.is_compatible) return { view: notice('good', 'The schema is compatible.') };
+  const { title, findings, context } = explainVerdict(verdict.messages ?? [], values);
   return {
     blocked: true,
+    faults: findings.filter(({ line }) => line),
     view: notice(
       'critical',
-      'The schema is not compatible.',
-      verdict.messages?.map((message) => h('p', null, message)),
+      title,
+      findings.map(({ message }) => h('p', null, message)),
+      context && h('p.muted', null, context),
     ),
   };
 }
@@ -36,16 +40,25 @@ export function registerSchema({ subject, schema = '', schemaType = 'AVRO', refe
     effect: 'Adds a version to the subject. The dry run checks its compatibility and changes nothing.',
     verb: 'Register',
     wide: true,
-    initial: { subject, schemaType, schema: indentJson(schema), references: JSON.stringify(references) },
-    fields: (field) => [
+    initial: { subject, schemaType, schema: indentJson(schema), references: JSON.stringify(references, null, 2) },
+    fields: (field, values, plan) => [
       h(
         'div.columns',
         null,
         field('subject', 'Subject', { required: true, placeholder: 'orders-value' }),
         field('schemaType', 'Type', { options: TYPES }),
       ),
-      field('schema', 'Schema', { rows: 14, required: true }),
-      field('references', 'References', { hint: 'Optional: a JSON array of objects with name, subject and version.' }),
+      field('schema', 'Schema', {
+        rows: 14,
+        code: values.schemaType === 'PROTOBUF' ? 'protobuf' : 'json',
+        faults: plan?.faults,
+      }),
+      field('references', 'References', {
+        rows: references?.length ? 7 : 2,
+        code: 'json',
+        refusedAs: 'References',
+        hint: 'Optional: [{"name": "shop.Price", "subject": "price", "version": 1}]',
+      }),
     ],
     dryRun: checkCompatibility,
     async run(values) {

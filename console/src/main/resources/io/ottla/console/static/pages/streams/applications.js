@@ -63,7 +63,7 @@ function StoresTab({ name, stores, query: { store = stores[0], key } }) {
     h('form.toolbar', { onSubmit: submit(changeQuery) }, field('key', 'Key equals'), h('button', null, 'Search')),
     loaded(result, ({ entries, stale, unreachable = [] }) => [
       stale && gaps({ unreachable }),
-      stale && notice('warning', 'Some entries come from a copy that may be behind.'),
+      stale && notice('warning', 'Some entries come from a standby replica that may be behind.'),
       table('Entries', ENTRIES, entries),
     ]),
   );

@@ -40,8 +40,8 @@ export function createTopic() {
         ...OPTIONAL_NUMBER,
         hint: 'How many members of a group can read at once. It can only grow.',
       }),
-      field('replicas', 'Copies', { ...OPTIONAL_NUMBER, hint: 'How many nodes store each partition.' }),
-      field('cleanup.policy', 'Cleanup', {
+      field('replicas', 'Replicas', { ...OPTIONAL_NUMBER, hint: 'How many nodes store each partition.' }),
+      field('cleanup.policy', 'Cleanup policy', {
         options: {
           '': 'Cluster default',
           delete: 'Delete old records',

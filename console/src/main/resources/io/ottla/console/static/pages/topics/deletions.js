@@ -30,7 +30,7 @@ function TopicLoss({ summary: { name, size_bytes: size } }) {
   return loaded(usePolling(consoleApi(path`topics/${name}/use`), 0), (use) =>
     notice(
       'warning',
-      `${use.records == null ? 'All records' : formatAmount(use.records, 'record')} will be lost (${formatBytes(size)} with all copies).`,
+      `${use.records == null ? 'All records' : formatAmount(use.records, 'record')} will be lost (${formatBytes(size)} with all replicas).`,
       use.last_write_ms != null && `The last write was at ${formatTime(use.last_write_ms)}. `,
       readers(use),
     ),

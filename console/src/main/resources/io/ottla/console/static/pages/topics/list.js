@@ -9,10 +9,12 @@ import { SearchBox, column, numberColumn, pagedTable, proseColumn } from '../../
 const COLUMNS = [
   proseColumn('Name', (topic) => linkTo('topics', topic.name), 'name'),
   column('State', (topic) => badge(topic.state), 'state'),
+  numberColumn('Records', 'records', formatCount, 'records'),
   numberColumn('Size', 'size_bytes', formatBytes, 'size_bytes'),
   numberColumn('Records/s', 'records_per_second', formatShort, 'records_per_second'),
   numberColumn('Partitions', 'partitions', formatCount, 'partitions'),
-  numberColumn('Copies', 'replicas'),
+  numberColumn('Replicas', 'replicas'),
+  column('Cleanup policy', (topic) => topic.cleanup_policy ?? '–'),
 ];
 
 export function TopicsPage({ query }) {
@@ -22,7 +24,7 @@ export function TopicsPage({ query }) {
     'aria-pressed': internal,
   });
   return [
-    pageHeader('Topics', 'Sizes count all copies on disk.', primaryButton('Create topic', createTopic)),
+    pageHeader('Topics', 'Sizes count all replicas on disk.', primaryButton('Create topic', createTopic)),
     card(
       'All topics',
       [h(SearchBox), toggle],

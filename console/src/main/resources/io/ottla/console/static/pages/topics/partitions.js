@@ -11,7 +11,7 @@ const PARTITIONS = [
   column('Partition', (row) => row.partition),
   column('State', (row) => badge(row.state)),
   numberColumn('Leader', 'leader'),
-  column('Copies on', (row) => row.replicas.join(', ')),
+  column('Replicas on', (row) => row.replicas.join(', ')),
   column('In sync', (row) => row.in_sync.join(', ')),
   numberColumn('First offset', 'start'),
   numberColumn('End offset', 'end'),

@@ -9,6 +9,7 @@ import { blockedNotice, sizes, storageCard } from './storage.js';
 import { lagColumn } from '../groups/lag.js';
 import { produceRecord } from '../records/produce.js';
 import { RecordsTab } from '../records/records.js';
+import { useSubjectsOf } from '../schemas/users.js';
 import {
   badge,
   button,
@@ -109,10 +110,11 @@ function actions({ summary, operations, purpose }) {
   ];
 }
 
-export function TopicPage({ name, query }) {
+export function TopicPage({ name, query, overview }) {
   const result = usePolling(consoleApi(path`topics/${name}`));
   const use = usePolling(consoleApi(path`topics/${name}/use`), 10_000);
   const tier = usePolling(path`tier/status?topic=${name}`, 5000);
+  const subjects = useSubjectsOf(name, overview.data?.has_schemas);
   const tiered = tier.data?.partitions ?? [];
   return [
     pageHeader(name, 'Topic', result.data && actions(result.data)),
@@ -126,8 +128,10 @@ export function TopicPage({ name, query }) {
         'Records/s': formatShort(summary.records_per_second),
         'Last write': formatTime(use.data?.last_write_ms),
         Partitions: formatCount(summary.partitions),
-        Copies: summary.replicas,
+        Replicas: summary.replicas,
+        'Cleanup policy': summary.cleanup_policy ?? '–',
         Groups: formatCount(use.data?.groups.length),
+        ...(subjects.length > 0 && { Subjects: h('span.row', null, subjects.map((one) => linkTo('schemas', one))) }),
       }),
       tabs({
         Records: () => h(RecordsTab, { name, query, topic: result.data }),
