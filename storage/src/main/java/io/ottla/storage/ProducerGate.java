@@ -24,7 +24,7 @@ final class ProducerGate {
             if (decided.isPresent()) {
                 return decided;
             }
-            if (origin.isClient() && !log.producers.knows(batch.producerId()) && !log.producerMemory.admitsAnother()) {
+            if (origin.isClient() && !log.producerMemory.admits(log.producers, batch.producerId())) {
                 return Optional.of(new Rejected(Rejection.TOO_MANY_PRODUCERS, log.producerMemory.refusal()));
             }
         }

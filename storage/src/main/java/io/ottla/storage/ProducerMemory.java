@@ -38,9 +38,14 @@ public final class ProducerMemory {
         return oldestTransactionMs;
     }
 
-    /** Whether a leader may accept a producer that is new to the log. */
-    boolean admitsAnother() {
-        return heap.admits(holder, ProducerStates.PRODUCER_BYTES);
+    /** Whether a leader may accept a batch of this producer. A known one grows with its first batches, and is refused later. */
+    boolean admits(ProducerStates producers, long producerId) {
+        if (heap.hasRoom(ProducerStates.PRODUCER_BYTES)) {
+            return true;
+        }
+        return producers.knows(producerId)
+                ? heap.admitsGrowth(holder, producers.growth(producerId))
+                : heap.admits(holder, ProducerStates.PRODUCER_BYTES);
     }
 
     String refusal() {
@@ -61,9 +66,9 @@ public final class ProducerMemory {
      * a log that grows forgets its oldest producers, because the node would otherwise end (safety rule X2).
      */
     void update(ProducerStates producers) {
-        int before = Math.max(count, FEW);
+        long before = bytes;
         charge(producers.heapBytes());
-        while (producers.size() > before && !heap.canKeep(holder) && producers.forgetOldest()) {
+        while (bytes > before && producers.size() > FEW && !heap.canKeep(holder) && producers.forgetOldest()) {
             charge(producers.heapBytes());
         }
         if (count != producers.size()) {

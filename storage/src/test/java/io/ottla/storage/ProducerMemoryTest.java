@@ -54,6 +54,21 @@ class ProducerMemoryTest {
     }
 
     @Test
+    void producersThatGoOnWritingOverrunNoHeap() {
+        fillToTheLimit();
+        heap.add(new Holder(HeapShare.GROUPS, "others"), HEAP_BYTES / 32);
+
+        for (int sequence = 1; sequence < 5; sequence++) {
+            for (long id = 1; id < nextId; id++) {
+                append(flooded.get((int) (id - 1) % flooded.size()), idempotent(id, 0, sequence, "v"), NOW);
+            }
+        }
+
+        assertThat(heap.held()).isBetween(HEAP_BYTES / 16 * 11 - 24, HEAP_BYTES / 16 * 11);
+        assertThat(writesAnew(open(directory, "bob", 0), NOW)).isTrue();
+    }
+
+    @Test
     void idleProducersMakeWayButNoneInATransactionAndNoneThatWritesOldTimestamps() {
         PartitionLog log = flooded.get(0);
         append(log, transactional(1_000_000, 0, 0, "t"), NOW);

@@ -6,8 +6,10 @@ import io.ottla.actors.health.state.WarningKind;
 import io.ottla.limits.HeapAccount;
 import io.ottla.limits.HeapShare;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Keeps the heap's account current, and warns before it refuses anybody (safety rule P3). */
 public record HeapWatch(HeapAccount heap) implements WarningSource {
@@ -33,9 +35,14 @@ public record HeapWatch(HeapAccount heap) implements WarningSource {
         String largest = heap.largest(NAMED_HOLDERS).stream()
                 .map(holding -> holding.holder() + " (" + mib(holding.bytes()) + ")")
                 .collect(Collectors.joining(", "));
+        HeapShare fullest = Stream.of(HeapShare.values())
+                .filter(share -> share.kind() == HeapShare.Kind.HELD && share != HeapShare.FAILOVER)
+                .max(Comparator.comparingLong(heap::used))
+                .orElseThrow();
         String reason = "the node holds " + mib(heap.held() - failover)
                 + (failover >> 20 > 0 ? ", and would hold " + mib(heap.held()) + " after a failover" : "")
-                + "; refusals begin at " + mib(heap.limit()) + "; the largest are " + largest
+                + "; refusals begin at " + mib(heap.limit()) + "; " + fullest.words() + " take "
+                + mib(heap.used(fullest)) + "; the largest are " + largest
                 + heap.recentRefusal().map(what -> "; it has refused " + what).orElse("");
         found.accept(Finding.of(WarningKind.MEMORY, "heap", reason, 0));
     }

@@ -84,7 +84,7 @@ final class LogReplay {
         touched.clear();
         String partition = term.partition().id().topicPartition().toString();
         long loadedBytes = term.tally().bytes();
-        if (loadedBytes > 0 && !term.tally().account().admitsLoad(partition, loadedBytes)) {
+        if (loadedBytes > 0 && !term.tally().account().admitsLoad(term.kind().share(), partition, loadedBytes)) {
             term.tally().close();
             throw new NoRoom();
         }

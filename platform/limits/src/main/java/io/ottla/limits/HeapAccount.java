@@ -143,13 +143,33 @@ public final class HeapAccount {
     private boolean admits(Fairness rule, Holder holder, long bytes) {
         return bytes <= 0
                 || held() + bytes <= rule.limit()
-                || rule.admits(held(), bytesOf(holder), bytes)
+                || isNearlyEmpty(holder.share(), bytes)
+                || (rule.admits(held(), bytesOf(holder), bytes)
+                        && rule.withReserve(partOfReserve(holder)).admits(held(), bytesOf(holder), bytes))
                 || refuse("more " + holder);
     }
 
+    /** Each share has a little room whatever the others hold. Deleting a schema needs a producer and a transaction. */
+    private boolean isNearlyEmpty(HeapShare share, long more) {
+        return counter(share).get() + more <= sixteenth / 8;
+    }
+
+    /** A user can invent prefixes and topics. So those in a large share get only a part of the reserve, and similar ones that hold much get less. */
+    private double partOfReserve(Holder holder) {
+        long much = 3 * sixteenth;
+        if (!holder.isChosen() || counter(holder.share()).get() < much) {
+            return 1;
+        }
+        long ofSimilar = holdings.values().stream()
+                .filter(balance -> balance.holder().resembles(holder))
+                .mapToLong(Balance::get)
+                .sum();
+        return ofSimilar < much ? 0.75 : 0.25;
+    }
+
     /** Whether the node may go on loading something that it has stored, of which it has counted this much so far. */
-    public boolean admitsLoad(String what, long loadedBytes) {
-        return storedThings.admits(present(), loadedBytes, 0) || refuse("to load " + what);
+    public boolean admitsLoad(HeapShare share, String what, long loadedBytes) {
+        return isNearlyEmpty(share, 0) || storedThings.admits(present(), loadedBytes, 0) || refuse("to load " + what);
     }
 
     private boolean refuse(String what) {
@@ -159,7 +179,7 @@ public final class HeapAccount {
 
     /** Why a holder was refused, and what helps. */
     public static String refusal(Holder holder) {
-        return "The node's heap is short, and the " + holder + " have their share of it. " + REMEDY;
+        return "The node's heap is short, and has no room for more " + holder + ". " + REMEDY;
     }
 
     /** What the holder has. */

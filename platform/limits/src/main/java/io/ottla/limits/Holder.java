@@ -12,6 +12,8 @@ public record Holder(HeapShare share, String name) {
     private static final String ANONYMOUS = KafkaPrincipal.ANONYMOUS.toString();
     private static final int MAX_PREFIX_CHARS = 32;
 
+    private static final int SIMILAR_CHARS = 3;
+
     /** A word with more digits is a counter or a random id. */
     private static final int MAX_PREFIX_DIGITS = 3;
 
@@ -40,6 +42,16 @@ public record Holder(HeapShare share, String name) {
     /** Whether a prefix stands for the user. */
     public boolean isPrefix() {
         return name.endsWith("*");
+    }
+
+    /** Whether a user can become another holder by choosing another name. */
+    boolean isChosen() {
+        return isPrefix() || share == HeapShare.PRODUCERS;
+    }
+
+    /** Whether both are in one share, and their names begin alike. */
+    boolean resembles(Holder other) {
+        return share == other.share && name.regionMatches(0, other.name, 0, SIMILAR_CHARS);
     }
 
     @Override

@@ -84,7 +84,7 @@ class HeapAccountTest {
 
         assertThat(heap.isCrowded()).isTrue();
         assertThat(heap.admits(ALICE, 1)).isFalse();
-        assertThat(heap.admitsLoad("a shard", 100 * MIB)).isTrue();
+        assertThat(heap.admitsLoad(HeapShare.GROUPS, "a shard", 100 * MIB)).isTrue();
         assertThat(heap.largest(3)).containsExactly(new HeapAccount.Holding(ALICE, 400 * MIB));
     }
 
@@ -92,8 +92,8 @@ class HeapAccountTest {
     void aFullHeapStillLoadsSmallShardsAndTakesMembersOfSmallUsers() {
         heap.add(ALICE, HEAP / 4 * 3);
 
-        assertThat(heap.admitsLoad("a large shard", 20 * MIB)).isFalse();
-        assertThat(heap.admitsLoad("a small shard", MIB)).isTrue();
+        assertThat(heap.admitsLoad(HeapShare.GROUPS, "a large shard", 20 * MIB)).isFalse();
+        assertThat(heap.admitsLoad(HeapShare.GROUPS, "a small shard", MIB)).isTrue();
         assertThat(heap.admits(BOB, 1)).isFalse();
         assertThat(heap.admitsGrowth(BOB, MIB)).isTrue();
     }
@@ -198,5 +198,40 @@ class HeapAccountTest {
         account.add(holder, -20);
         assertThat(account.largest(9)).isEmpty();
         assertThat(account.held()).isEqualTo(empty);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PARTITIONS, alice%d", "PARTITIONS, alice%c%c%d", "PARTITIONS, %2$c%3$c%1$d", "PRODUCERS, alice-t%d"})
+    void aUserWithoutALoginGainsNothingByInventingNames(HeapShare share, String form) {
+        Random random = new Random(1);
+        for (int thing = 0; thing < 10_000; thing++) {
+            char[] letters = {(char) ('a' + random.nextInt(26)), (char) ('a' + random.nextInt(26))};
+            String name = form.contains("%c")
+                    ? form.formatted(letters[0], letters[1], thing % 1_000)
+                    : form.formatted(thing % 1_000, letters[0], letters[1]);
+            Holder holder = share == HeapShare.PRODUCERS ? new Holder(share, name) : Holder.of(share, null, name);
+            if (heap.admits(holder, 90_000)) {
+                heap.add(holder, 90_000);
+            }
+        }
+        heap.add(new Holder(HeapShare.TRANSACTIONAL_IDS, "other*"), 10 * MIB);
+
+        assertThat(heap.admits(new Holder(HeapShare.TRANSACTIONAL_IDS, "bob*"), 2 * MIB))
+                .isTrue();
+        if (form.startsWith("alice")) {
+            assertThat(heap.admits(new Holder(share, "carol*"), 2 * MIB)).isTrue();
+        }
+    }
+
+    @Test
+    void aShareThatHoldsNextToNothingHasRoomHoweverFullTheHeapIs() {
+        heap.add(new Holder(HeapShare.SCHEMAS, "alice*"), HEAP / 8 * 7);
+        Holder registry = new Holder(HeapShare.PRODUCERS, "_schemas*");
+
+        assertThat(heap.admits(registry, 128)).isTrue();
+        assertThat(heap.admitsLoad(HeapShare.TRANSACTIONAL_IDS, "a shard", 1_000))
+                .isTrue();
+        heap.add(registry, 8 * MIB);
+        assertThat(heap.admits(registry, 128)).isFalse();
     }
 }

@@ -2,6 +2,7 @@ package io.ottla.registry.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.limits.HeapAccount;
+import io.ottla.limits.HeapBytes;
 import io.ottla.limits.HeapShare;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.NamedSchema;
@@ -88,8 +89,7 @@ public final class SchemaMemory {
 
     static long stored(SchemaVersion schema) {
         SchemaContent content = schema.content();
-        long bytes = stored(schema.subject())
-                + (long) STORED_CHAR_BYTES * content.text().length();
+        long bytes = stored(schema.subject()) + content.text().length() + HeapBytes.of(content.text());
         for (Reference reference : content.references()) {
             bytes += CONTAINER_BYTES
                     + (long) STORED_CHAR_BYTES

@@ -66,6 +66,12 @@ public final class ProducerStates {
         return (long) (PRODUCER_BYTES - BATCH_BYTES) * size() + BATCH_BYTES * batches;
     }
 
+    /** What the next batch of this known producer adds to {@link #heapBytes}. */
+    public int growth(long producerId) {
+        ProducerEntry entry = find(producerId);
+        return entry != null && entry.size() >= RecentBatches.CAPACITY ? 0 : BATCH_BYTES;
+    }
+
     /** When the producer of the oldest open transaction wrote last, wall clock; {@link Long#MAX_VALUE} if none is open. */
     public long oldestTransactionMs() {
         OptionalLong producerId = transactions.oldestProducer();

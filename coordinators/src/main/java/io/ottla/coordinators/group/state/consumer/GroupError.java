@@ -16,7 +16,7 @@ public record GroupError(Errors error, Optional<String> message) {
         return error == Errors.POLICY_VIOLATION
                 ? of(
                         error,
-                        "The coordinator's heap is short, and your groups have their share of it. "
+                        "The coordinator's heap is short, and has no room for more groups of yours. "
                                 + HeapAccount.REMEDY)
                 : new GroupError(error, Optional.empty());
     }
