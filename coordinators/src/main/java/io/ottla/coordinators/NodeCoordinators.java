@@ -13,6 +13,7 @@ import io.ottla.coordinators.share.ShareStateTopic;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
+import io.ottla.limits.HeapAccount;
 import java.util.Set;
 import org.apache.kafka.common.internals.Topic;
 
@@ -36,6 +37,7 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                 context.clock(),
                 jobs::run);
         Warnings.of(node.system()).add(groups.unready());
+        ShardReturn.start(context, HeapAccount.OF_PROCESS);
         TransactionMarkers markers = new TransactionMarkers(
                 node.nodeId(),
                 node.metadata(),

@@ -389,4 +389,9 @@ record GreedyTenant(String bootstrap, String logins, HttpUser mallory, HttpUser 
                 .map(HttpUser::parse)
                 .toList();
     }
+
+    /** Leaves the heap full, so that a restart meets it so. */
+    void leavesProducers() {
+        new HoardingClients(bootstrap, logins, alice).fillsTheHeapWithProducers();
+    }
 }

@@ -61,6 +61,7 @@ class GreedyTenantIT {
                     alice.assertServed(act);
                 }
             }
+            tenant.leavesProducers();
             NODE.process().kill9();
             NODE.process().restart();
             tenant.acts().get("a giant record").run();

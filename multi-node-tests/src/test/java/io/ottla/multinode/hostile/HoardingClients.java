@@ -226,8 +226,15 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
         return groups;
     }
 
-    /** The producers stay, so that the other acts and the restart meet them. */
     private void writesWithEverNewProducerIds() {
+        String topic = fillsTheHeapWithProducers();
+        try (Admin admin = JavaClients.admin(bootstrap)) {
+            JavaClients.get(admin.deleteTopics(List.of(topic)).all());
+        }
+    }
+
+    /** Returns their topic. */
+    String fillsTheHeapWithProducers() {
         String topic = "tenant-" + System.nanoTime();
         JavaClients.createTopic(bootstrap, topic, 100, Map.of());
         assertThat(JavaClients.ends(bootstrap, topic)).hasSize(100);
@@ -245,6 +252,7 @@ record HoardingClients(String bootstrap, String logins, HttpUser alice) {
             assertThat(producer.send(new ProducerRecord<>("tenant-typed", "fine")))
                     .succeedsWithin(PATIENCE);
         }
+        return topic;
     }
 
     private static String produce(RawConnection connection, String topic, long producerId) {

@@ -56,7 +56,7 @@ final class TcpLeaderFeeds implements LeaderFeeds {
     /** A node leads every n-th partition of a topic, so the partition's number is scrambled. The golden ratio keeps that even. */
     static int numberOf(TopicIdPartition partition, int count) {
         int scrambled = (partition.topicId().hashCode() + partition.partition()) * 0x9E3779B9;
-        return (int) (Integer.toUnsignedLong(scrambled) * count >>> Integer.SIZE);
+        return (int) ((Integer.toUnsignedLong(scrambled) * count) >>> Integer.SIZE);
     }
 
     @Override

@@ -35,7 +35,7 @@ class SchemaMemoryTest {
     @Test
     void aFullRegistryTakesDeletionsAndSmallerSettingsAndNothingNew() {
         RegistryImage image = RegistryImage.EMPTY;
-        for (int version = 1; version <= 70; version++) {
+        for (int version = 1; version <= 105; version++) {
             image = with(image, version, MEGABYTE);
         }
         SubjectName subject = SubjectName.of("s");
