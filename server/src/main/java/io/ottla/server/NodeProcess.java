@@ -35,7 +35,7 @@ public final class NodeProcess {
 
     private final NodeOptions options;
     private final PrintStream out;
-    private final String launcher;
+    private final ReadyLine.Hint hint;
     private final Logging logging;
 
     /** Empty if the start failed. */
@@ -44,10 +44,10 @@ public final class NodeProcess {
     private volatile boolean ending;
     private volatile int exitCode;
 
-    private NodeProcess(NodeOptions options, PrintStream out, String launcher, Logging logging) {
+    private NodeProcess(NodeOptions options, PrintStream out, ReadyLine.Hint hint, Logging logging) {
         this.options = options;
         this.out = out;
-        this.launcher = launcher;
+        this.hint = hint;
         this.logging = logging;
     }
 
@@ -56,18 +56,18 @@ public final class NodeProcess {
      *
      * @param options what to start
      * @param out where the ready line goes
-     * @param launcher the command the user typed
+     * @param hint how the ready line proposes commands
      * @param verbose whether the log tells details
      * @param setUp runs when the node serves, before the ready line
      * @return the exit code for a node that ended by itself
      * @throws StartFailure if it cannot start
      */
     public static int run(
-            NodeOptions options, PrintStream out, String launcher, boolean verbose, Consumer<Node> setUp) {
+            NodeOptions options, PrintStream out, ReadyLine.Hint hint, boolean verbose, Consumer<Node> setUp) {
         ReplayCache.replaceThatOfTheJdk();
         boolean json =
                 options.settings().getOrDefault("ottla.log.format", "").strip().equals("json");
-        return new NodeProcess(options, out, launcher, Logging.ofNode(verbose, json)).run(setUp);
+        return new NodeProcess(options, out, hint, Logging.ofNode(verbose, json)).run(setUp);
     }
 
     private int run(Consumer<Node> setUp) {
@@ -131,7 +131,7 @@ public final class NodeProcess {
                     Roles.select(node.settings()).stream()
                             .anyMatch(part -> part.name().equals("console")),
                     ProcessAge.seconds(Instant.now()),
-                    launcher));
+                    hint));
             out.flush();
         }
     }

@@ -13,6 +13,14 @@ public final class ReadyLine {
     private ReadyLine() {}
 
     /**
+     * What the proposed commands depend on.
+     *
+     * @param launcher the command the user typed
+     * @param hasDefaultProfile whether a command without an address would go to a profile's cluster
+     */
+    public record Hint(String launcher, boolean hasDefaultProfile) {}
+
+    /**
      * The line.
      *
      * @param kafka where the Kafka port listens
@@ -20,13 +28,14 @@ public final class ReadyLine {
      * @param scheme how URLs of it begin
      * @param console whether it serves the console
      * @param seconds from the start of the process
-     * @param launcher the command the user typed, for what to paste next
+     * @param hint how to write what to paste next
      */
     public static String of(
-            HostAndPort kafka, HostAndPort http, String scheme, boolean console, double seconds, String launcher) {
+            HostAndPort kafka, HostAndPort http, String scheme, boolean console, double seconds, Hint hint) {
+        String launcher = hint.launcher();
         HostAndPort bootstrap = kafka.asLocalClientSeesIt();
         boolean usual = bootstrap.equals(new HostAndPort("127.0.0.1", USUAL_KAFKA_PORT));
-        String option = usual ? "" : " --bootstrap " + bootstrap;
+        String option = usual && !hint.hasDefaultProfile() ? "" : " --bootstrap " + bootstrap;
         return String.format(
                 Locale.ROOT,
                 "Ottla is ready in %.1f s: Kafka at %s, HTTP at %s%s.%s Try: echo foo | %s produce t%s; %s tail t%s",

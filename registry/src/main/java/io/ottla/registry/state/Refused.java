@@ -95,7 +95,7 @@ public final class Refused extends RuntimeException {
     public static Refused invalidLevel() {
         return new Refused(
                 42203,
-                "Invalid compatibility level. Valid values are none, backward, forward, full, backward_transitive,"
+                "Invalid compatibility mode. Valid values are none, backward, forward, full, backward_transitive,"
                         + " forward_transitive, and full_transitive");
     }
 

@@ -36,6 +36,7 @@ import io.ottla.server.logging.Logging;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -98,13 +99,19 @@ public final class OttlaCli {
         root.setExecutionExceptionHandler(new Failures(ottla));
         root.setExecutionStrategy(parsed -> {
             logAs(ottla);
+            for (CommandLine command : parsed.asCommandLineList()) {
+                if (command.isUsageHelpRequested()) {
+                    CommandHelp.read().arrange(command);
+                }
+            }
             return new CommandLine.RunLast().execute(parsed);
         });
     }
 
     /** Runs the command line on the process's own streams and returns the exit code. */
     public static int run(String... arguments) {
-        String first = arguments.length == 0 ? "" : arguments[0];
+        int at = arguments.length == 0 ? 0 : profileWords(arguments[0]);
+        String first = at < arguments.length ? arguments[at] : "";
         Console console = Console.ofProcess();
         try {
             String[] restored = Utf8Arguments.restore(List.of(arguments)).toArray(String[]::new);
@@ -121,12 +128,44 @@ public final class OttlaCli {
     }
 
     int execute(String... arguments) {
-        int exitCode = root.execute(withLiteralValues(arguments));
+        int exitCode = root.execute(withLiteralValues(withProfileBehindCommand(arguments)));
         root.getOut().flush();
         Optional<String> failure = StandardOutput.failure(console.out());
         failure.ifPresent(cause -> console.err()
                 .println("ottla: cannot write to standard output: " + cause + "; the output is incomplete"));
         return failure.isPresent() && exitCode == 0 ? CommandLine.ExitCode.SOFTWARE : exitCode;
+    }
+
+    /** {@code --profile} is an option of the last command. Before that command's name, it is moved behind it. */
+    private String[] withProfileBehindCommand(String... arguments) {
+        List<String> all = List.of(arguments);
+        List<String> words = new ArrayList<>();
+        List<String> profile = new ArrayList<>();
+        CommandLine command = root;
+        int at = 0;
+        while (at < all.size() && !command.getSubcommands().isEmpty()) {
+            int end = at + profileWords(all.get(at));
+            if (end > at && end <= all.size()) {
+                profile.addAll(all.subList(at, end));
+                at = end;
+            } else {
+                command = command.getSubcommands().getOrDefault(all.get(at), command);
+                words.add(all.get(at++));
+            }
+        }
+        if (command.getSubcommands().isEmpty()) {
+            words.addAll(profile);
+        }
+        words.addAll(all.subList(at, all.size()));
+        return words.toArray(String[]::new);
+    }
+
+    /** How many arguments name a profile, from this one on. */
+    private static int profileWords(String argument) {
+        if (argument.equals("--profile")) {
+            return 2;
+        }
+        return argument.startsWith("--profile=") ? 1 : 0;
     }
 
     /** picocli reads {@code @name} as a file of arguments, and {@code @@name} as text. The value of an option is text. */

@@ -56,11 +56,13 @@ public final class CapturedCli {
                 .getValue();
     }
 
-    private int execute(boolean atTerminal, String typed, String... arguments) {
+    int execute(boolean atTerminal, String typed, String... arguments) {
         return cli(atTerminal, typed, arguments).execute(arguments);
     }
 
     private OttlaCli cli(boolean atTerminal, String typed, String... arguments) {
+        // The default profile of whoever runs the tests must not get their commands.
+        System.getProperties().putIfAbsent("ottla.config.home", "target/no-profiles");
         Console console = new Console(
                 new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(out, true, StandardCharsets.UTF_8),

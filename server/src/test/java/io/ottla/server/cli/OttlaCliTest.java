@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 class OttlaCliTest {
     private final CapturedCli cli = new CapturedCli();
@@ -25,6 +26,12 @@ class OttlaCliTest {
         List<String> paths = new ArrayList<>();
         collect("", new OttlaCli(Console.ofProcess()).root(), paths);
         return paths;
+    }
+
+    static List<String> shownCommands() {
+        return commands().stream()
+                .filter(path -> !command(path).usageMessage().hidden())
+                .toList();
     }
 
     private static void collect(String prefix, CommandLine command, List<String> paths) {
@@ -42,6 +49,53 @@ class OttlaCliTest {
         assertThat(exitCode).isZero();
         assertThat(cli.out()).contains("Usage: ottla " + path);
         assertThat(cli.err()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("shownCommands")
+    void everyCommandsHelpHasAnExampleAndEachOptionOnce(String path) {
+        CommandSpec command = command(path);
+
+        cli.execute((path + " --help").split(" "));
+
+        assertThat(cli.out()).as("an example in help.txt").containsPattern("Examples:\\R  # .*\\R  .*ottla " + path);
+        List<String> lines = cli.out().lines().toList();
+        assertThat(command.options())
+                .filteredOn(option -> !option.hidden())
+                .allSatisfy(option -> assertThat(lines)
+                        .filteredOn(
+                                line -> line.matches(" {2,6}(-[\\w-]+, )*" + option.longestName() + "([ =,\\[].*)?"))
+                        .as(option.longestName())
+                        .hasSize(1));
+    }
+
+    @Test
+    void theGroupsOfTheHelpNameOnlyOptionsThatExist() {
+        assertThat(CommandHelp.read().groups())
+                .filteredOn(group -> !group.command().equals(CommandHelp.ALL))
+                .isNotEmpty()
+                .allSatisfy(group -> assertThat(
+                                command(group.command()).optionsMap().keySet())
+                        .containsAll(group.options()));
+    }
+
+    @Test
+    void theHelpShowsOptionsInTheOrderOfTheirGroups() {
+        cli.execute("produce", "--help");
+
+        assertThat(cli.out())
+                .startsWith("Usage: ottla produce [OPTIONS] TOPIC")
+                .containsSubsequence(
+                        "Input:", "--file", "--binary", "Keys:", "--key-subject", "Cluster:", "--bootstrap", "Login:");
+    }
+
+    private static CommandSpec command(String path) {
+        String[] words = path.split(" ");
+        CommandLine command = new OttlaCli(Console.ofProcess(), words[0]).root();
+        for (String word : words) {
+            command = command.getSubcommands().get(word);
+        }
+        return command.getCommandSpec();
     }
 
     @ParameterizedTest

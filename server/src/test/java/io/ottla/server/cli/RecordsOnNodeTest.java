@@ -90,7 +90,7 @@ class RecordsOnNodeTest {
         CapturedCli decoded = run(0, "tail payments --decode --keys");
         assertThat(decoded.out())
                 .isEqualTo("20000000\t{\"amount\":19.99,\"note\":\"Köln\"}\n1005\t{\"amount\":21.84,\"note\":null}\n");
-        assertThat(decoded.err()).hasLineCount(1).contains("as long is a guess");
+        assertThat(decoded.err()).hasLineCount(1).contains("as long is a guess", "-as long, or choose");
         assertThat(run(0, "tail payments --where amount>20 --csv").out())
                 .hasLineCount(2)
                 .contains("\"1005\"");

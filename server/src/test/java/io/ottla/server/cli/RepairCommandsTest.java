@@ -279,7 +279,8 @@ class RepairCommandsTest {
         CapturedCli person = new CapturedCli();
         person.answering("", "schema compatibility one --set FULL --url " + url);
         person.answering("", "schema compatibility --set BACKWARD --url " + url);
-        assertThat(person.err()).contains("Set the level of one", "Set the default level", url);
+        assertThat(person.err())
+                .contains("Set the compatibility mode of one", "Set the default compatibility mode", url);
     }
 
     @Test

@@ -71,6 +71,71 @@ class SafeCommandsTest {
         assertThat(CapturedCli.expect(2, "profile add ../prod -b other:9092")).contains("letters");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--profile early topic list",
+                "--profile=early topic list",
+                "topic --profile early list",
+                "mirror --profile early link list"
+            })
+    void aProfileMayStandInAnyPlace(String line) {
+        Node node = cluster.node();
+        CapturedCli.run(0, "profile add early --replace -b " + node.kafka() + " --url " + node.httpUrl());
+
+        CapturedCli.run(0, line);
+        assertThat(CapturedCli.expect(1, line.replace("early", "erly"))).contains("did you mean 'early'?");
+    }
+
+    @Test
+    void theDefaultProfileServesOnlyCommandsThatNameNoCluster() throws Exception {
+        Node node = cluster.node();
+        String addresses = " -b " + node.kafka() + " --url " + node.httpUrl();
+        CapturedCli.run(0, "profile add usual" + addresses);
+        CapturedCli.run(0, "profile add other" + addresses);
+        String delete = "topic delete absent --if-exists";
+        assertThat(CapturedCli.expect(1, "profile use usuel")).contains("did you mean 'usual'?");
+        CapturedCli.run(2, "profile use");
+        CapturedCli.run(0, "profile use usual");
+        try {
+            assertThat(CapturedCli.expect(0, "profile list"))
+                    .containsPattern("usual .* yes")
+                    .containsOnlyOnce(" yes");
+            assertThat(CapturedCli.expect(0, "profile list --json")).containsPattern("\"default\" ?: ?true");
+            assertThat(CapturedCli.expect(0, delete)).contains("The cluster is usual, at");
+            assertThat(CapturedCli.expect(0, delete + " --profile other")).contains("The cluster is other, at");
+            assertThat(inNewProcess(0, Map.of("OTTLA_PROFILE", "other"), delete))
+                    .contains("The cluster is other, at");
+            assertThat(CapturedCli.expect(2, "tail absent --url " + node.httpUrl()))
+                    .contains("add --profile usual");
+
+            // A command that read the profile would now fail.
+            Files.delete(folder.resolve("ottla/profiles/usual.properties"));
+            assertThat(CapturedCli.expect(1, delete)).contains("the default profile 'usual' does not exist");
+            Path config = cluster.file("bootstrap.servers=" + node.kafka());
+            CapturedCli.run(0, delete + " -b " + node.kafka());
+            CapturedCli.run(0, delete + " --client-config " + config);
+            inNewProcess(0, Map.of("OTTLA_CLIENT_CONFIG", config.toString()), delete);
+            CapturedCli.run(0, "schema list --registry " + node.httpUrl());
+            CapturedCli.run(0, "mirror link list --url " + node.httpUrl());
+
+            CapturedCli.run(0, "profile use other");
+            assertThat(CapturedCli.expect(0, "profile delete other")).contains("It was the default profile");
+            assertThat(folder.resolve("ottla/profiles/default")).doesNotExist();
+        } finally {
+            CapturedCli.run(0, "profile use --none");
+        }
+    }
+
+    @Test
+    void anAvroSchemaInAJsonFileGetsTheOptionThatItNeeds() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("avro.json"), "{\"type\":\"record\",\"name\":\"R\",\"fields\":[]}");
+
+        assertThat(cluster.run(1, "schema register misread " + file).err()).contains("add --type avro");
+        cluster.run(0, "schema register misread " + file + " --type avro");
+    }
+
     @Test
     void aProfileHidesItsPasswordAndAsksNoOtherCluster() throws IOException {
         CapturedCli.run(

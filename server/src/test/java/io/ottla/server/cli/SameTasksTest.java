@@ -94,7 +94,7 @@ class SameTasksTest {
             group reset workers --all-topics --to-offset 1 --json | group/reset-plan?group=workers&to=offset&at=1 | | :/changes | partition committed_offset:from new_offset:to | delivered anew
             topic delete-records orders --before-offset 2 --dry-run --json | topics/orders/deletion-plan?before=offset&at=2 | | :/cuts | partition start before end | billing (1)
             partition move orders --replication-factor 1 --json | moves/plan | {'topic':'orders','factor':1} | :/moves | partition from to | min.insync.replicas=2
-            partition move old-configs-placement --replication-factor 1 --json | moves/plan | {'topic':'old-configs-placement','factor':1} | :/moves | partition from to | One copy is left. Its records are unavailable while its node is down, and lost with its disk. Ottla needs this topic. It holds
+            partition move old-configs-placement --replication-factor 1 --json | moves/plan | {'topic':'old-configs-placement','factor':1} | :/moves | partition from to | One replica is left. Its records are unavailable while its node is down, and lost with its disk. Ottla needs this topic. It holds
             acl readers read --json | readers?topic=read | | :/data | principal allowed from except reason |
             user list --json | users | | :/data | name mechanisms |
             quota list --json | quotas | | :/data | entity quota value |

@@ -89,7 +89,7 @@ public final class QueueErrors {
     private static HttpError noShareGroups() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "The cluster has no share groups: they need cluster level " + Capability.SHARE_GROUPS.level()
+                "The cluster has no share groups: they need format level " + Capability.SHARE_GROUPS.level()
                         + " and share.version 1 or higher");
     }
 
@@ -121,7 +121,7 @@ public final class QueueErrors {
     static HttpError needsStoredLeases() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "A delay or a reason needs a lease from an Ottla cluster at level " + Capability.STORED_LEASES.level()
-                        + ". The lease runs on: repeat the call without");
+                "A delay or a reason needs a lease from an Ottla cluster at format level "
+                        + Capability.STORED_LEASES.level() + ". The lease runs on: repeat the call without");
     }
 }

@@ -67,7 +67,8 @@ final class AvroCodec implements DataCodec {
             new GenericDatumWriter<>(schema).write(datum, encoder);
             encoder.flush();
         } catch (IOException | AvroRuntimeException | ClassCastException | NullPointerException e) {
-            throw new UnfitData("The data does not fit the Avro schema: " + e.getMessage());
+            throw new UnfitData("The data does not fit the Avro schema: "
+                    + AvroMisfit.find(schema, data).orElseGet(e::getMessage));
         } catch (StackOverflowError endless) {
             throw nestsTooDeeply();
         }

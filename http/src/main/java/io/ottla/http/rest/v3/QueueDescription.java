@@ -50,7 +50,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
                     throw HttpError.coded(
                             UNKNOWN,
                             "The leader of partition " + one.partition()
-                                    + " does not answer, or its cluster is no Ottla at level "
+                                    + " does not answer, or its cluster is no Ottla at format level "
                                     + Capability.STORED_LEASES.level());
                 });
         ObjectNode queue = Json.object().put("kind", "KafkaQueue");

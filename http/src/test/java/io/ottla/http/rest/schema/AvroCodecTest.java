@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Avro's library believes what bytes and schemas claim (safety rule X1). */
 class AvroCodecTest {
@@ -32,6 +34,26 @@ class AvroCodecTest {
 
         assertThat(new String(codec.decode(ByteBuffer.wrap(codec.encode(JsonData.require(data))), LIMIT), UTF_8))
                 .isEqualTo(data);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            {'lines':[]} | the field 'email' is missing; Avro's JSON encoding also needs fields that have a default
+            {'email':'a','lines':[]} | the field 'email' must be written as null or {"string": ...}
+            {'email':{'string':5},'lines':[]} | the field 'email' must be of type string
+            {'email':null,'lines':[{'tags':{}},{}]} | the field 'lines[1].tags' is missing
+            {'email':null,'lines':[{'tags':{'k':'B'}}]} | the field 'lines[0].tags[k]' must be a symbol of the enum E
+            [] | the data must be of type record
+            """)
+    void namesTheFieldThatDoesNotFit(String data, String reason) {
+        AvroCodec codec = codec("""
+                {'type':'record','name':'R','fields':[{'name':'email','type':['null','string'],'default':null},
+                {'name':'lines','type':{'type':'array','items':{'type':'record','name':'L','fields':[
+                {'name':'tags','type':{'type':'map','values':{'type':'enum','name':'E','symbols':['A']}}}]}}}]}""");
+
+        assertThatThrownBy(() -> codec.encode(JsonData.require(data.replace('\'', '"'))))
+                .isInstanceOf(UnfitData.class)
+                .hasMessageEndingWith(reason);
     }
 
     @Test

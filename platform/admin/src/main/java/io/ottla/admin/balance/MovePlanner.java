@@ -124,7 +124,7 @@ public final class MovePlanner {
                 .ifPresent(left -> {
                     if (left == 1) {
                         warnings.add(
-                                "One copy is left. Its records are unavailable while its node is down, and lost with its disk.");
+                                "One replica is left. Its records are unavailable while its node is down, and lost with its disk.");
                         TopicPurpose.of(topic).ifPresent(purpose -> warnings.add("Ottla needs this topic. " + purpose));
                     }
                     Settings.ofTopic(admin, topic)
@@ -133,7 +133,7 @@ public final class MovePlanner {
                             .filter(least -> least >= left && least > 1)
                             .ifPresent(least -> warnings.add("The topic has min.insync.replicas=" + least + ", so "
                                     + (least > left
-                                            ? "fewer copies than that will hold a record that is written with acks=all."
+                                            ? "fewer replicas than that will hold a record that is written with acks=all."
                                             : "writes with acks=all will stop while one of its replicas is down.")));
                 });
         return warnings;

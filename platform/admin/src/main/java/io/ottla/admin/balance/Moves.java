@@ -113,8 +113,8 @@ public final class Moves {
                 .finalizedFeatures()
                 .get(FEATURE);
         if (level == null || !Capability.MOVE_THROTTLE.isAllowedAt(level.maxVersionLevel())) {
-            throw new InvalidRequestException("a throttle needs level " + Capability.MOVE_THROTTLE.level() + " of "
-                    + FEATURE + "; see 'ottla cluster level'");
+            throw new InvalidRequestException("a throttle needs format level " + Capability.MOVE_THROTTLE.level()
+                    + " of " + FEATURE + "; see 'ottla cluster level'");
         }
         Settings.ofCluster(admin).set(Map.of(THROTTLE, Long.toString(bytesPerSecond)));
     }

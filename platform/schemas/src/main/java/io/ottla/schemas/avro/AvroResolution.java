@@ -26,10 +26,12 @@ final class AvroResolution {
     private final IdentityHashMap<Schema, Map<Schema, List<Problem>>> known = new IdentityHashMap<>();
 
     private final StringBuilder path = new StringBuilder();
+    private String fieldName = "";
     private int depth;
     private long steps;
 
-    record Problem(SchemaIncompatibilityType type, String path, String message) {}
+    /** {@code field} is the innermost field whose type has the problem; empty at the top. */
+    record Problem(SchemaIncompatibilityType type, String path, String field, String message) {}
 
     /** The first problems, in the order and the words of Avro's library. */
     List<Problem> problems(Schema reader, Schema writer) {
@@ -115,7 +117,10 @@ final class AvroResolution {
         for (int index = 0; index < fields.size() && all.size() < MAX_PROBLEMS; index++) {
             Schema.Field written = writtenField(fields.get(index), writer, all);
             if (written != null) {
+                String outer = fieldName;
+                fieldName = fields.get(index).name();
                 all.addAll(within(typeOfField(index), fields.get(index).schema(), written.schema()));
+                fieldName = outer;
             }
         }
     }
@@ -176,8 +181,8 @@ final class AvroResolution {
     }
 
     private Problem problem(SchemaIncompatibilityType type, String place, String message) {
-        count(4L * (path.length() + message.length()));
-        return new Problem(type, path.isEmpty() && place.isEmpty() ? "/" : path + place, message);
+        count(4L * (path.length() + fieldName.length() + message.length()));
+        return new Problem(type, path.isEmpty() && place.isEmpty() ? "/" : path + place, fieldName, message);
     }
 
     private void count(long more) {

@@ -119,7 +119,9 @@ public final class AvroSchema implements ParsedSchema {
         return new Incompatibility(
                 found.type().name().toUpperCase(Locale.ROOT),
                 path,
-                what + " at path '" + path + "': " + found.message());
+                what + " at path '" + path + "'"
+                        + (found.field().isEmpty() ? "" : " (in the field '" + found.field() + "')") + ": "
+                        + found.message());
     }
 
     /** Free properties have no order in Avro, so they get that of their names. */

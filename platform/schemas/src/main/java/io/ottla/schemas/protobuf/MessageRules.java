@@ -2,6 +2,7 @@ package io.ottla.schemas.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import io.ottla.schemas.Incompatibility;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ final class MessageRules {
             } else if (read.isRequired()) {
                 report(
                         "REQUIRED_FIELD_ADDED",
+                        read,
                         place,
                         "is required by the reading schema and missing in the writing schema");
             }
@@ -49,6 +51,7 @@ final class MessageRules {
             if (written.isRequired() && reader.findFieldByNumber(written.getNumber()) == null) {
                 report(
                         "REQUIRED_FIELD_REMOVED",
+                        written,
                         path + "/" + written.getNumber(),
                         "is required by the writing schema and missing in the reading schema");
             }
@@ -61,6 +64,7 @@ final class MessageRules {
                     Encoding.isScalar(read) && Encoding.isScalar(written)
                             ? "FIELD_SCALAR_KIND_CHANGED"
                             : "FIELD_KIND_CHANGED",
+                    read,
                     place,
                     "has type " + typeName(read) + " in the reading schema and " + typeName(written)
                             + " in the writing schema, which are encoded differently");
@@ -72,6 +76,7 @@ final class MessageRules {
                 && Encoding.of(read) != Encoding.BYTES) {
             report(
                     "FIELD_NUMERIC_LABEL_CHANGED",
+                    read,
                     place,
                     "is a list of numbers in one schema and one number in the other");
         }
@@ -86,6 +91,7 @@ final class MessageRules {
         } else if (!readType.getFullName().equals(writtenType.getFullName())) {
             report(
                     "FIELD_NAMED_TYPE_CHANGED",
+                    read,
                     place,
                     "has type " + readType.getFullName() + " in the reading schema and " + writtenType.getFullName()
                             + " in the writing schema");
@@ -113,9 +119,13 @@ final class MessageRules {
             boolean existed = writer.getRealOneofs().stream()
                     .anyMatch(other -> other.getName().equals(oneof.getName()) || sharesField(oneof, other));
             if (existed && !moved.isEmpty()) {
-                report("FIELD_MOVED_TO_EXISTING_ONEOF", place, "has got a field that stood outside of it");
+                report("FIELD_MOVED_TO_EXISTING_ONEOF", oneof, place, "has got a field that stood outside of it");
             } else if (moved.size() > 1) {
-                report("MULTIPLE_FIELDS_MOVED_TO_ONEOF", place, "holds several fields that stood outside of any oneof");
+                report(
+                        "MULTIPLE_FIELDS_MOVED_TO_ONEOF",
+                        oneof,
+                        place,
+                        "holds several fields that stood outside of any oneof");
             }
         }
         for (OneofDescriptor oneof : writer.getRealOneofs()) {
@@ -129,7 +139,7 @@ final class MessageRules {
         for (FieldDescriptor written : writer.getFields()) {
             boolean stays = reader.getFields().stream().anyMatch(field -> field.getNumber() == written.getNumber());
             if (!stays) {
-                report("ONEOF_FIELD_REMOVED", place + "/" + written.getNumber(), "is no longer in its oneof");
+                report("ONEOF_FIELD_REMOVED", written, place + "/" + written.getNumber(), "is no longer in its oneof");
             }
         }
     }
@@ -145,8 +155,9 @@ final class MessageRules {
         };
     }
 
-    private void report(String kind, String place, String what) {
-        problems.accept(new Incompatibility(kind, place, "What is at path '" + place + "' " + what));
+    private void report(String kind, GenericDescriptor part, String place, String what) {
+        String name = (part instanceof OneofDescriptor ? "The oneof '" : "The field '") + part.getFullName();
+        problems.accept(new Incompatibility(kind, place, name + "' at path '" + place + "' " + what));
     }
 
     /** Confluent's registry compares labels only if both fields spell one out. */

@@ -164,4 +164,18 @@ class AvroResolutionTest {
             return details.nextInt(20) == 0;
         }
     }
+
+    @Test
+    void aProblemNamesItsInnermostField() {
+        String text = """
+                {"type":"record","name":"R","fields":[{"name":"price","type":
+                {"type":"record","name":"P","fields":[{"name":"cents","type":"%s"}]}},{"name":"id","type":"%1$s"}]}""";
+
+        assertThat(new AvroResolution()
+                        .problems(
+                                new Schema.Parser().parse(text.formatted("int")),
+                                new Schema.Parser().parse(text.formatted("long"))))
+                .extracting(AvroResolution.Problem::field)
+                .containsExactly("cents", "id");
+    }
 }

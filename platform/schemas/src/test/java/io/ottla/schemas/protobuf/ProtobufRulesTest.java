@@ -66,6 +66,7 @@ class ProtobufRulesTest {
                 .satisfies(problem -> {
                     assertThat(problem.kind()).isEqualTo("FIELD_SCALAR_KIND_CHANGED");
                     assertThat(problem.description())
+                            .startsWith("The field 'M.I.x' ")
                             .contains("string")
                             .contains("int32")
                             .contains(problem.path());

@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The parent of the {@code cluster} commands. */
-@Command(name = "cluster", description = "Inspect a cluster, raise its level and decommission brokers.")
+@Command(name = "cluster", description = "Inspect a cluster, raise its format level and decommission brokers.")
 public final class ClusterCommand extends CommandGroup {
     public static CommandLine tree(Console console) {
         return new CommandLine(new ClusterCommand())

@@ -33,7 +33,8 @@ final class ClusterLevelCommand implements Callable<Integer> {
 
     @Option(
             names = "--raise",
-            description = "Raise it to the newest supported level. There is no way back: older versions cannot rejoin.")
+            description =
+                    "Raise it to the newest supported format level. There is no way back: older versions cannot rejoin.")
     private boolean raise;
 
     ClusterLevelCommand(Console console) {
@@ -57,13 +58,13 @@ final class ClusterLevelCommand implements Callable<Integer> {
             if (behind && !raise) {
                 console.err()
                         .println(
-                                "There is no way back from a higher level. Once all nodes are upgraded, raise it with: "
+                                "There is no way back from a higher format level. Once all nodes are upgraded, raise it with: "
                                         + cluster.command("cluster", "level", "--raise"));
             } else if (raise && !behind && before.newestSupported() < Feature.OTTLA_VERSION.max()) {
-                throw new CommandFailure("a broker runs an older version, which reads only up to level "
+                throw new CommandFailure("a broker runs an older version, which reads only up to format level "
                         + before.newestSupported() + ": upgrade every node first");
             } else if (raise && !behind) {
-                console.err().println("Nothing was changed: the broker that answered supports no newer level.");
+                console.err().println("Nothing was changed: the broker that answered supports no newer format level.");
             }
         }
         return 0;
@@ -74,7 +75,8 @@ final class ClusterLevelCommand implements Callable<Integer> {
         Await.result(admin.updateFeatures(Map.of(FEATURE, update), new UpdateFeaturesOptions())
                 .all());
         console.err()
-                .println("Raised the level. There is no way back: older versions can no longer join this cluster.");
+                .println(
+                        "Raised the format level. There is no way back: older versions can no longer join this cluster.");
         return new Level(level, level);
     }
 

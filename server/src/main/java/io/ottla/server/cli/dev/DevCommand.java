@@ -1,10 +1,12 @@
 package io.ottla.server.cli.dev;
 
 import io.ottla.server.NodeProcess;
+import io.ottla.server.ReadyLine;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.OttlaCommand;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.command.Utf8Arguments;
+import io.ottla.server.cli.options.Profiles;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.OptionMerge;
@@ -61,7 +63,7 @@ public final class DevCommand implements Callable<Integer> {
         return NodeProcess.run(
                 security.isPresent() ? security.get().prepareSingleNode() : options,
                 console.out(),
-                Launcher.name(),
+                new ReadyLine.Hint(Launcher.name(), Profiles.userHasDefault()),
                 ottla.verbose(),
                 node -> security.ifPresent(
                         on -> console.out().println(on.users().setUp(node.kafka()))));

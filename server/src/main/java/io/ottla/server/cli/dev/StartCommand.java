@@ -4,10 +4,12 @@ import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.admin.access.Users;
 import io.ottla.server.Node;
 import io.ottla.server.NodeProcess;
+import io.ottla.server.ReadyLine;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.OttlaCommand;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.Passwords;
+import io.ottla.server.cli.options.Profiles;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.OptionMerge;
@@ -70,6 +72,11 @@ public final class StartCommand implements Callable<Integer> {
             console.out().println("the settings are valid");
             return 0;
         }
-        return NodeProcess.run(options, console.out(), Launcher.name(), ottla.verbose(), node -> {});
+        return NodeProcess.run(
+                options,
+                console.out(),
+                new ReadyLine.Hint(Launcher.name(), Profiles.userHasDefault()),
+                ottla.verbose(),
+                node -> {});
     }
 }

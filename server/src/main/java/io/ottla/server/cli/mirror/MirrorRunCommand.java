@@ -18,10 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla mirror run FILE}. */
-@Command(
-        name = "run",
-        description = "Run the flows of a MirrorMaker 2 file until stopped.",
-        footer = {"", "Example: ottla mirror run mm2.properties"})
+@Command(name = "run", description = "Run the flows of a MirrorMaker 2 file until stopped.")
 public final class MirrorRunCommand implements Runnable {
     private final OttlaCommand ottla;
 

@@ -16,7 +16,7 @@ public final class Confirmation {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "Do not ask for the name.")
+            description = "Do not ask for confirmation.")
     private boolean yes;
 
     /**

@@ -22,15 +22,17 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The login and TLS options of every command that calls a node, over the Kafka protocol or HTTP. */
 public final class CredentialOptions {
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description =
-                    "Take brokers, URL, registry and login from this profile (default: the environment variable OTTLA_PROFILE).")
+            description = "Take brokers, URL, registry and login from this profile (default: the environment variable"
+                    + " OTTLA_PROFILE, else the choice of 'ottla profile use').")
     private @Nullable String profile;
 
     @Option(
@@ -49,7 +51,12 @@ public final class CredentialOptions {
     @Option(names = "--tls-ca", paramLabel = "FILE", description = "Use TLS and trust the certificates in a PEM file.")
     private @Nullable Path authority;
 
+    @Spec
+    private @Nullable CommandSpec command;
+
     private boolean usesVariables = true;
+    private boolean askedForDefault;
+    private Optional<String> defaultProfile = Optional.empty();
     private Set<String> brokersOfProfile = Set.of();
     private Set<String> namesInConfig = Set.of();
     private @Nullable Map<String, String> settings;
@@ -60,7 +67,20 @@ public final class CredentialOptions {
 
     /** The profile in use. An option that names a profile or a file hides both variables. */
     Optional<String> profile() {
-        return Optional.ofNullable(profile).or(() -> variable("OTTLA_PROFILE"));
+        return Optional.ofNullable(profile).or(() -> variable("OTTLA_PROFILE")).or(this::defaultProfile);
+    }
+
+    /** It is read once, so that a {@code profile use} in another shell cannot change the cluster of a running command. */
+    private Optional<String> defaultProfile() {
+        if (!askedForDefault
+                && command != null
+                && usesVariables
+                && clientConfig == null
+                && variable("OTTLA_CLIENT_CONFIG").isEmpty()) {
+            defaultProfile = DefaultProfile.of(command.commandLine().getParseResult());
+            askedForDefault = true;
+        }
+        return defaultProfile;
     }
 
     private Optional<String> variable(String name) {

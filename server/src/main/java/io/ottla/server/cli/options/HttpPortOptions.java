@@ -17,7 +17,8 @@ public final class HttpPortOptions {
     @Option(
             names = "--http-config",
             paramLabel = "FILE",
-            description = "Credentials and trust, in the format of --registry-config.")
+            description = "A properties file with credentials and TLS settings: basic.auth.user.info,"
+                    + " bearer.auth.token, schema.registry.ssl.*")
     private @Nullable Path config;
 
     /** The URL of the option. */

@@ -5,9 +5,10 @@ import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.command.UsageError;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -44,6 +45,15 @@ public record Profiles(Path folder) {
         return new Profiles(configs.resolve("ottla").resolve("profiles"));
     }
 
+    /** Whether the user has a default profile. It never fails, because a node's start asks. */
+    public static boolean userHasDefault() {
+        try {
+            return Files.exists(ofUser().choice());
+        } catch (InvalidPathException noSuchFolder) {
+            return false;
+        }
+    }
+
     /** The names, sorted. */
     public List<String> names() {
         try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
@@ -56,6 +66,32 @@ public record Profiles(Path folder) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The default profile, which need not exist any more. */
+    public Optional<String> chosen() {
+        try {
+            return Files.exists(choice())
+                    ? Optional.of(Files.readString(choice()).strip())
+                    : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Makes a usable profile the default. */
+    public void choose(String name) throws IOException {
+        var unused = read(name);
+        replace(choice(), name + "\n");
+    }
+
+    /** Leaves no default profile. */
+    public void chooseNone() throws IOException {
+        Files.deleteIfExists(choice());
+    }
+
+    private Path choice() {
+        return folder.resolve("default");
     }
 
     /** The file of a profile, which need not exist. */
@@ -105,12 +141,16 @@ public record Profiles(Path folder) {
         Path file = file(name);
         Properties properties = new Properties();
         properties.putAll(settings);
+        StringWriter text = new StringWriter();
+        properties.store(text, null);
+        replace(file, text.toString());
+    }
+
+    private void replace(Path file, String text) throws IOException {
         // Only the owner can read a temporary file.
         Path fresh = Files.createTempFile(Files.createDirectories(folder), ".", ".new");
         try {
-            try (Writer out = Files.newBufferedWriter(fresh)) {
-                properties.store(out, null);
-            }
+            Files.writeString(fresh, text);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(fresh);

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.profile;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.ottla.serdes.registry.RegistryConnection;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +37,8 @@ public final class ProfileCommand extends CommandGroup {
             @Nullable String brokers,
             @Nullable String url,
             @Nullable String registry,
-            @Nullable String login) {}
+            @Nullable String login,
+            @JsonProperty("default") boolean isDefault) {}
 
     /** Writes to these streams. */
     public ProfileCommand(Console console) {
@@ -79,36 +82,61 @@ public final class ProfileCommand extends CommandGroup {
         return url;
     }
 
+    @Command(name = "use", description = "Choose the default profile, for commands that name no cluster.")
+    void use(
+            @Parameters(arity = "0..1", paramLabel = "NAME", description = "The profile.") @Nullable String name,
+            @Option(names = "--none", description = "Have no default profile.") boolean none)
+            throws IOException {
+        if (none == (name != null)) {
+            throw new UsageError("give either a profile's name or --none");
+        }
+        if (name == null) {
+            Profiles.ofUser().chooseNone();
+            console.out().println("there is no default profile");
+        } else {
+            Profiles.ofUser().choose(name);
+            console.out().println("the default profile is " + name);
+        }
+        for (String variable : List.of("OTTLA_PROFILE", "OTTLA_CLIENT_CONFIG")) {
+            if (!System.getenv().getOrDefault(variable, "").isBlank()) {
+                console.err().println("warning: " + variable + " is set, and goes before the default in this shell");
+            }
+        }
+    }
+
     @Command(name = "list", description = "List the profiles, without their secrets.")
     int list(@Mixin OutputOptions output) {
         Profiles profiles = Profiles.ofUser();
         List<String> names = profiles.names();
+        Optional<String> chosen = profiles.chosen();
         List<Row> rows = new ArrayList<>();
         for (String name : names) {
             try {
-                rows.add(row(name, profiles.read(name)));
+                rows.add(row(name, profiles.read(name), chosen.equals(Optional.of(name))));
             } catch (CommandFailure unusable) {
                 console.err().println("ottla: " + unusable.getMessage());
             }
         }
-        Table table = new Table("NAME", "BROKERS", "URL", "REGISTRY", "LOGIN");
+        Table table = new Table("NAME", "BROKERS", "URL", "REGISTRY", "LOGIN", "DEFAULT");
         rows.forEach(one -> table.row(
                 one.name(),
                 Words.orDash(one.brokers()),
                 Words.orDash(one.url()),
                 Words.orDash(one.registry()),
-                Words.orDash(one.login())));
+                Words.orDash(one.login()),
+                one.isDefault() ? "yes" : "-"));
         output.print(console.out(), rows, table::print);
         return rows.size() == names.size() ? 0 : 1;
     }
 
-    private static Row row(String name, Map<String, String> settings) {
+    private static Row row(String name, Map<String, String> settings, boolean isDefault) {
         return new Row(
                 name,
                 settings.get("bootstrap.servers"),
                 withoutLogin(settings.get(Profiles.URL)),
                 withoutLogin(settings.get(Profiles.REGISTRY)),
-                ClientSecurity.user(settings).orElse(null));
+                ClientSecurity.user(settings).orElse(null),
+                isDefault);
     }
 
     private static @Nullable String withoutLogin(@Nullable String url) {
@@ -117,7 +145,12 @@ public final class ProfileCommand extends CommandGroup {
 
     @Command(name = "delete", description = "Delete a profile. Its cluster is not touched.")
     void delete(@Parameters(paramLabel = "NAME", description = "The profile.") String name) throws IOException {
-        Files.delete(Profiles.ofUser().existing(name));
+        Profiles profiles = Profiles.ofUser();
+        Files.delete(profiles.existing(name));
         console.out().println("deleted profile " + name);
+        if (profiles.chosen().equals(Optional.of(name))) {
+            profiles.chooseNone();
+            console.err().println("It was the default profile. Commands that name no cluster now go to this machine.");
+        }
     }
 }

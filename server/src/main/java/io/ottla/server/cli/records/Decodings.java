@@ -71,12 +71,17 @@ final class Decodings {
         }
         String kind = part + payload.format() + payload.problem();
         if (remarked.size() < MAX_REMARKS && remarked.add(kind)) {
-            String remark = payload.problem() != null
-                    ? payload.problem()
-                    : "Reading it as " + payload.format() + " is a guess; --" + part + "-as chooses. "
-                            + payload.guess();
+            String remark = payload.problem() != null ? payload.problem() : guessed("--" + part + "-as ", payload);
             err.println("ottla: the " + part + " at partition " + record.partition() + ", offset " + record.offset()
                     + " (and any like it): " + remark);
         }
+    }
+
+    private static String guessed(String option, Payload payload) {
+        String other = String.valueOf(payload.guess());
+        boolean bySchema = payload.schema() != null;
+        return "Reading it as " + payload.format() + " is a guess. Confirm it with " + option
+                + (bySchema ? "schema" : payload.format()) + ", or choose another format, such as " + option
+                + (!bySchema && other.contains("schema") ? "schema" : "hex") + ". " + other;
     }
 }

@@ -27,7 +27,10 @@ final class EncodingOptions {
             description = "Values are JSON. Encode them with the newest schema of the subject TOPIC-value.")
     private boolean schema;
 
-    @Option(names = "--subject", paramLabel = "SUBJECT", description = "The same with another subject.")
+    @Option(
+            names = "--subject",
+            paramLabel = "SUBJECT",
+            description = "Values are JSON. Encode them with the newest schema of this subject.")
     private @Nullable String subject;
 
     @Option(
@@ -51,7 +54,10 @@ final class EncodingOptions {
     @Option(names = "--key-schema", description = "Keys are JSON. Encode them with the newest schema of TOPIC-key.")
     private boolean keySchema;
 
-    @Option(names = "--key-subject", paramLabel = "SUBJECT", description = "The same with another subject.")
+    @Option(
+            names = "--key-subject",
+            paramLabel = "SUBJECT",
+            description = "Keys are JSON. Encode them with the newest schema of this subject.")
     private @Nullable String keySubject;
 
     @Option(names = "--key-as", paramLabel = "FORMAT", description = "Write keys as " + FORMATS + ".")

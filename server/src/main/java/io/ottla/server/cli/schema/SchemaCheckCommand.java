@@ -34,7 +34,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
     @Option(
             names = "--version",
             paramLabel = "N",
-            description = "Compare with this version only (default: as the compatibility level requires).")
+            description = "Compare with this version only (default: as the compatibility mode requires).")
     private Optional<String> version;
 
     SchemaCheckCommand(Console console) {
@@ -43,11 +43,12 @@ final class SchemaCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        JsonNode verdict = registry.post(
+        JsonNode verdict = source.post(
+                registry,
                 "/compatibility/subjects/" + source.subjectPart() + "/versions"
                         + version.map(number -> "/" + RegistryOptions.part(number))
                                 .orElse("") + "?verbose=true",
-                source.request(console.in()));
+                console.in());
         boolean compatible = verdict.path("is_compatible").asBoolean();
         output.print(console.out(), verdict, out -> print(out, compatible, verdict));
         if (compatible && version.isEmpty() && isNew()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla schema compatibility [SUBJECT]}. */
-@Command(name = "compatibility", description = "Show or change the compatibility level of a subject, or the default.")
+@Command(name = "compatibility", description = "Show or change the compatibility mode of a subject, or the default.")
 final class SchemaCompatibilityCommand implements Callable<Integer> {
     private static final String LEVEL = "compatibilityLevel";
     private static final List<String> LEVELS = List.of(
@@ -34,12 +34,12 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "SUBJECT",
-            description = "The subject (default: the level of all that have none).")
+            description = "The subject (default: all subjects without a compatibility mode of their own).")
     private Optional<String> subject;
 
     @Option(
             names = "--set",
-            paramLabel = "LEVEL",
+            paramLabel = "MODE",
             description = "BACKWARD, FORWARD or FULL, each also with _TRANSITIVE, or NONE.")
     private Optional<String> level;
 
@@ -66,8 +66,8 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
             unsetLevel(path);
         }
         if (wanted.isPresent() || unset) {
-            String scope =
-                    subject.map(name -> "level of " + Words.oneLine(name)).orElse("default level of all subjects");
+            String scope = subject.map(name -> "compatibility mode of " + Words.oneLine(name))
+                    .orElse("default compatibility mode of all subjects");
             registry.name().announce(console, (unset ? "Unset the " : "Set the ") + scope + ". ");
         }
         JsonNode config = registry.get(path + "?defaultToGlobal=true");
@@ -91,6 +91,6 @@ final class SchemaCompatibilityCommand implements Callable<Integer> {
         registry.put(path, Json.object().put("compatibility", inherited));
         console.err()
                 .println(
-                        "The other settings stay. So the level is a copy of the default, and does not follow its changes.");
+                        "The other settings stay. So the compatibility mode is a copy of the default, and does not follow its changes.");
     }
 }

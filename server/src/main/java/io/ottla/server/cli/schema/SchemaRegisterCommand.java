@@ -35,8 +35,8 @@ final class SchemaRegisterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        JsonNode registered = registry.post(
-                "/subjects/" + source.subjectPart() + "/versions?normalize=" + normalize, source.request(console.in()));
+        JsonNode registered = source.post(
+                registry, "/subjects/" + source.subjectPart() + "/versions?normalize=" + normalize, console.in());
         output.print(
                 console.out(),
                 registered,

@@ -1,8 +1,11 @@
 package io.ottla.server.cli.schema;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.serdes.registry.RegistryException;
+import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.RegistryOptions;
 import io.ottla.text.TextFiles;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /** The arguments that name a schema file, its type, its references and its subject. */
 final class SchemaSource {
     private static final String STANDARD_INPUT = "-";
+    private static final int INVALID_SCHEMA = 42201;
 
     /** The languages of schemas. */
     enum Type {
@@ -58,10 +62,32 @@ final class SchemaSource {
         return RegistryOptions.part(subject);
     }
 
-    /** The body of a request with the schema. */
-    ObjectNode request(InputStream standardInput) throws IOException {
+    /** Posts the schema to a path of the registry. */
+    JsonNode post(RegistryOptions registry, String path, InputStream standardInput) throws IOException {
+        String text = text(standardInput);
+        try {
+            return registry.post(path, request(text));
+        } catch (CommandFailure failure) {
+            if (failure.getCause() instanceof RegistryException refusal
+                    && refusal.errorCode() == INVALID_SCHEMA
+                    && type.isEmpty()) {
+                throw new CommandFailure(failure.getMessage() + System.lineSeparator() + typeAdvice(), refusal);
+            }
+            throw failure;
+        }
+    }
+
+    private String typeAdvice() {
+        return switch (typeOfFile()) {
+            case JSON -> "A .json file is read as JSON Schema. If it is an Avro schema, add --type avro.";
+            case AVRO -> "The file was read as Avro. For another language, add --type json or --type protobuf.";
+            case PROTOBUF -> "A .proto file is read as Protobuf.";
+        };
+    }
+
+    private ObjectNode request(String text) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
-        request.put("schema", text(standardInput));
+        request.put("schema", text);
         request.put("schemaType", type.orElseGet(this::typeOfFile).name());
         ArrayNode list = request.putArray("references");
         references.forEach(reference -> list.add(reference(reference)));

@@ -17,10 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ottla streams run JAR}. */
-@Command(
-        name = "run",
-        description = "Run a Kafka Streams application on Ottla's engine until it ends or is stopped.",
-        footer = {"", "Example: ottla streams run app.jar --set num.standby.replicas=1"})
+@Command(name = "run", description = "Run a Kafka Streams application on Ottla's engine until it ends or is stopped.")
 public final class StreamsRunCommand implements Runnable {
     private final OttlaCommand ottla;
 
