@@ -92,6 +92,7 @@ class HelpExamplesTest {
         List.of("undo.json", "certificates")
                 .forEach(name -> REPLACEMENTS.put(name, folder.resolve(name).toString()));
         Path log = Files.createDirectories(folder.resolve("offline/data/orders-0"));
+        Files.createFile(log.resolveSibling(".lock"));
         String segment = "00000000000000000000.log";
         Files.copy(find(folder.resolve("source"), "clicks-0").resolve(segment), log.resolve(segment));
         REPLACEMENTS.putAll(Map.of(
