@@ -76,6 +76,11 @@ public record NodeThreads(
                 most(1, Math.min(wide / 8, WriteAheadLog.MAX_LANES)));
     }
 
+    /** The most producers that the REST proxy has for one user. */
+    public int producers() {
+        return most(1, Math.min(eventLoops / 4, 8));
+    }
+
     /** The value of a setting; 0 if that is its default. */
     private static int chosen(BrokerSettings settings, String name) {
         int value = settings.getInt(name);

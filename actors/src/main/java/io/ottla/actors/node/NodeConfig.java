@@ -25,6 +25,7 @@ public final class NodeConfig {
             sizes.put("ottla.share" + pool, threads.actors());
         }
         sizes.put("akka.io.tcp.nr-of-selectors", Math.max(1, threads.eventLoops() / 8));
+        sizes.put("ottla.http.producers", threads.producers());
         for (int i = 0; i < logDirs; i++) {
             sizes.put(Disks.DISPATCHER_PREFIX + i + ".threads", threads.partitions());
         }

@@ -31,6 +31,8 @@ record Ceiling(List<Pool> pools, double pauseMicros) {
             OTTLA.partitions(),
             "ottla-ottla.network-dispatcher",
             OTTLA.network(),
+            "kafka-producer-network-thread-ottla-rest-producer",
+            OTTLA.producers(),
             "ottla-write-ahead",
             OTTLA.writeAhead());
 

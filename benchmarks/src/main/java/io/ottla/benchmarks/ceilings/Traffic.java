@@ -30,7 +30,7 @@ interface Traffic {
 
     String REPLICATED = "three-replicas";
     String HTTP = "http";
-    String[] NAMES = {"keyed", "lz4", "tls", "durable", "commits", "transactions", HTTP, REPLICATED};
+    String[] NAMES = {"lz4", "tls", "commits", "transactions", "durable", "keyed", HTTP, REPLICATED};
 
     int CLIENTS = 2 * Ceilings.CORES;
     int PARTITIONS = 3 * CLIENTS;

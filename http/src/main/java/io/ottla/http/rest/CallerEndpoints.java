@@ -32,19 +32,20 @@ final class CallerEndpoints implements AutoCloseable {
     private final KafkaClients proxy;
     private final BiFunction<KafkaClients, Rights, List<Endpoint>> table;
     private final LruCache<Rights, List<Endpoint>> tables = new LruCache<>(MAX_TABLES);
-    private final ProducerBuffers buffers = new ProducerBuffers(HeapShare.PRODUCER_BUFFERS.bytes(), MAX_ACTIVE_USERS);
     private final ClientPool<ClientPair> pool;
     private final Cancellable expiry;
 
     /** {@code table} builds the endpoints for one caller, always in the same order. */
     CallerEndpoints(ActorSystem<?> system, KafkaClients proxy, BiFunction<KafkaClients, Rights, List<Endpoint>> table) {
         Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
+        int producers = KafkaClients.maxProducers(system);
+        ProducerBuffers buffers = new ProducerBuffers(HeapShare.PRODUCER_BUFFERS.bytes(), MAX_ACTIVE_USERS * producers);
         this.proxy = proxy;
         this.table = table;
         this.pool = new ClientPool<>(
                 MAX_ACTIVE_USERS,
                 principal -> new ClientPair(
-                        proxy.settings(), proxy.settings().clients().as(principal), buffers),
+                        proxy.settings(), proxy.settings().clients().as(principal), buffers, producers),
                 idle -> {
                     tables.clear();
                     blocking.execute(() -> idle.close(Duration.ofMillis(KafkaClients.DELIVERY_TIMEOUT_MS)));

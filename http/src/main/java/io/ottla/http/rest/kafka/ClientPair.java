@@ -5,23 +5,25 @@ import io.ottla.http.rest.settings.RestSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.jspecify.annotations.Nullable;
 
-/** The admin client and the producer of one principal, each created at first use. Thread-safe. */
+/** The admin client and the producers of one principal, each created at first use. Thread-safe. */
 public final class ClientPair {
     private final RestSettings settings;
     private final ClusterClients clients;
     private final ProducerBuffers buffers;
-    private ProducerBuffers.@Nullable Of held;
+    private final ProducerLanes lanes;
+    private final Map<Integer, Open> producers = new HashMap<>();
     private @Nullable Admin admin;
-    private @Nullable Producer<byte[], byte[]> producer;
     private boolean closed;
 
+    private record Open(Producer<byte[], byte[]> producer, ProducerBuffers.Of held) {}
+
     /** Each client is created at its first use. */
-    public ClientPair(RestSettings settings, ClusterClients clients, ProducerBuffers buffers) {
+    public ClientPair(RestSettings settings, ClusterClients clients, ProducerBuffers buffers, int maxProducers) {
+        this.lanes = new ProducerLanes(maxProducers);
         this.buffers = buffers;
         this.settings = settings;
         this.clients = clients;
@@ -38,36 +40,33 @@ public final class ClientPair {
         return known;
     }
 
-    /** The producer; it acknowledges what all replicas in sync have. This may block until there is room for a record. */
-    Producer<byte[], byte[]> producer() {
-        Producer<byte[], byte[]> open;
-        ProducerBuffers.Of own;
-        synchronized (this) {
-            open = openProducer();
-            own = Objects.requireNonNull(held);
-        }
-        own.makeRoom();
-        return open;
+    ProducerLanes lanes() {
+        return lanes;
     }
 
-    private Producer<byte[], byte[]> openProducer() {
-        Producer<byte[], byte[]> known = producer;
-        if (known == null) {
-            requireOpen();
-            Map<String, Object> config = new HashMap<>();
-
-            config.put("max.block.ms", settings.maxBlock().toMillis());
-            config.put("metadata.max.age.ms", 30_000);
-            config.put("max.request.size", 16 << 20);
-            config.put("delivery.timeout.ms", KafkaClients.DELIVERY_TIMEOUT_MS);
-            config.put("request.timeout.ms", KafkaClients.DELIVERY_TIMEOUT_MS / 2);
-            config.put("buffer.memory", KafkaClients.BUFFER_BYTES);
-            config.put("batch.size", 64 << 10);
-            known = clients.producer("ottla-rest-producer", config);
-            producer = known;
-            held = buffers.of(known, KafkaClients.BUFFER_BYTES);
+    /** The producer of a lane; it acknowledges what all replicas in sync have. This may block until there is room for a record. */
+    Producer<byte[], byte[]> producer(int lane) {
+        Open open;
+        synchronized (this) {
+            open = producers.computeIfAbsent(lane, first -> openProducer());
         }
-        return known;
+        open.held().makeRoom();
+        return open.producer();
+    }
+
+    private Open openProducer() {
+        requireOpen();
+        Map<String, Object> config = new HashMap<>();
+
+        config.put("max.block.ms", settings.maxBlock().toMillis());
+        config.put("metadata.max.age.ms", 30_000);
+        config.put("max.request.size", 16 << 20);
+        config.put("delivery.timeout.ms", KafkaClients.DELIVERY_TIMEOUT_MS);
+        config.put("request.timeout.ms", KafkaClients.DELIVERY_TIMEOUT_MS / 2);
+        config.put("buffer.memory", KafkaClients.BUFFER_BYTES);
+        config.put("batch.size", 64 << 10);
+        Producer<byte[], byte[]> producer = clients.producer("ottla-rest-producer", config);
+        return new Open(producer, buffers.of(producer, KafkaClients.BUFFER_BYTES));
     }
 
     /** Closes the clients that were created. */
@@ -76,11 +75,9 @@ public final class ClientPair {
         if (admin != null) {
             admin.close(timeout);
         }
-        if (producer != null) {
-            producer.close(timeout);
-        }
-        if (held != null) {
-            held.release();
+        for (Open open : producers.values()) {
+            open.producer().close(timeout);
+            open.held().release();
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaFuture;
 
 /**
@@ -32,7 +31,9 @@ public final class KafkaClients implements AutoCloseable {
 
     /** The proxy's own clients. */
     public KafkaClients(RestSettings settings, ActorSystem<?> system) {
-        ClientPair pair = new ClientPair(settings, settings.clients(), new ProducerBuffers(BUFFER_BYTES, 1));
+        int producers = maxProducers(system);
+        ClientPair pair =
+                new ClientPair(settings, settings.clients(), new ProducerBuffers(BUFFER_BYTES, producers), producers);
         this.settings = settings;
         this.executor = system.executionContext();
         this.own = pair;
@@ -94,9 +95,14 @@ public final class KafkaClients implements AutoCloseable {
         return administering.get().admin();
     }
 
-    /** The producer; it waits for all in-sync replicas. */
-    public Producer<byte[], byte[]> producer() {
-        return producing.get().producer();
+    /** The clients that produce. */
+    ClientPair producing() {
+        return producing.get();
+    }
+
+    /** How many producers a user may have. */
+    public static int maxProducers(ActorSystem<?> system) {
+        return system.settings().config().getInt("ottla.http.producers");
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclOperation;
 
-/** Hands records to the shared producer, on threads that do nothing else. */
+/** Hands records to the shared producers, on threads that do nothing else. */
 public final class RecordSender {
     /** The dispatcher of {@link #blocking()}. */
     public static final String DISPATCHER = "ottla.http.produce-dispatcher";
@@ -44,12 +44,12 @@ public final class RecordSender {
         this.quotas = shared.quotas;
     }
 
-    /** Where {@link #send} may be called: threads that may block. */
+    /** Where {@link InOrder#send} may be called: threads that may block. */
     public Executor blocking() {
         return blocking;
     }
 
-    /** Callers of {@link #send} wait here for their turn. */
+    /** Callers of {@link InOrder#send} wait here for their turn. */
     public TopicQuotas.OfUser quotas() {
         return quotas.of(principal);
     }
@@ -59,12 +59,26 @@ public final class RecordSender {
         return topics;
     }
 
-    /** Sends a record; may block, see {@link #blocking()}. The stage is completed on the producer's own thread. */
-    public CompletionStage<RecordMetadata> send(ProducerRecord<byte[], byte[]> record) {
+    /** Sends one record; may block, see {@link #blocking()}. The stage is completed on the producer's own thread. */
+    public interface InOrder {
+        CompletionStage<RecordMetadata> send(ProducerRecord<byte[], byte[]> record);
+    }
+
+    /** A sender for one request or stream, whose records keep their order. */
+    public InOrder inOrder() {
+        ProducerLanes.Sequence sequence = new ProducerLanes.Sequence();
+        return record -> send(record, sequence);
+    }
+
+    private CompletionStage<RecordMetadata> send(
+            ProducerRecord<byte[], byte[]> record, ProducerLanes.Sequence sequence) {
         CompletableFuture<RecordMetadata> sent = new CompletableFuture<>();
         topics.writing(record.topic(), sent);
         try {
-            kafka.producer().send(record, (metadata, failure) -> {
+            ClientPair clients = kafka.producing();
+            int lane = clients.lanes().enter(sequence);
+            sent.whenComplete((metadata, failure) -> clients.lanes().leave(sequence));
+            clients.producer(lane).send(record, (metadata, failure) -> {
                 if (failure == null) {
                     sent.complete(metadata);
                 } else {

@@ -108,8 +108,9 @@ final class V2Produce {
 
     private CompletionStage<List<Outcome>> sendAll(V2Batch batch, SendDeadline deadline) {
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
+        RecordSender.InOrder inOrder = sender.inOrder();
         batch.records()
-                .forEach(record -> outcomes.add(deadline.send(() -> sender.send(record))
+                .forEach(record -> outcomes.add(deadline.send(() -> inOrder.send(record))
                         .handle((sent, failure) -> new Outcome(sent, failure == null ? null : Futures.unwrap(failure)))
                         .toCompletableFuture()));
         return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))

@@ -21,14 +21,15 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Producing: any number of records over one request, or a few with one answer. */
 final class ProduceEndpoints {
     private static final String RECORDS = "/v3/clusters/{cluster_id}/topics/{topic_name}/records";
 
     private final ClusterAccess cluster;
-    private final ProduceFlow flow;
-    private final ProduceBatch batch;
+    private final Supplier<ProduceFlow> flow;
+    private final Supplier<ProduceBatch> batch;
 
     ProduceEndpoints(
             ClusterAccess cluster,
@@ -37,9 +38,8 @@ final class ProduceEndpoints {
             RestSettings settings,
             ProduceThrottle throttle) {
         this.cluster = cluster;
-        RecordProducer producer = new RecordProducer(sender, parts, throttle);
-        this.flow = new ProduceFlow(producer, settings.longestProduce());
-        this.batch = new ProduceBatch(producer);
+        this.flow = () -> new ProduceFlow(new RecordProducer(sender, parts, throttle), settings.longestProduce());
+        this.batch = () -> new ProduceBatch(new RecordProducer(sender, parts, throttle));
     }
 
     List<Endpoint> endpoints() {
@@ -64,7 +64,8 @@ final class ProduceEndpoints {
     private CompletionStage<HttpResponse> stream(Call call, Links links) {
         ClusterAccess.requireJsonBody(call);
         String topic = call.parameter("topic_name");
-        return flow.to(links.clusterId(), topic, Exchange.of(call.request())::holdsRecord)
+        return flow.get()
+                .to(links.clusterId(), topic, Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> HttpResponse.create()
                         .withEntity(HttpEntities.createChunked(
                                 ContentTypes.APPLICATION_JSON,
@@ -75,7 +76,8 @@ final class ProduceEndpoints {
         WebSocketUpgrade upgrade = call.request()
                 .getAttribute(AttributeKeys.webSocketUpgrade)
                 .orElseThrow(() -> HttpError.of(400, "This path is for WebSockets; POST to .../records instead"));
-        return flow.to(links.clusterId(), call.parameter("topic_name"), Exchange.of(call.request())::holdsRecord)
+        return flow.get()
+                .to(links.clusterId(), call.parameter("topic_name"), Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> upgrade.handleMessagesWith(Flow.<Message>create()
                         .flatMapConcat(ProduceEndpoints::bytes)
                         .via(answers)
@@ -92,6 +94,6 @@ final class ProduceEndpoints {
     }
 
     private CompletionStage<HttpResponse> batch(Call call, Links links, JsonNode body) {
-        return batch.send(links.clusterId(), call.parameter("topic_name"), body);
+        return batch.get().send(links.clusterId(), call.parameter("topic_name"), body);
     }
 }

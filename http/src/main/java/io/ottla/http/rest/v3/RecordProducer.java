@@ -15,17 +15,19 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends one record of a request and returns its delivery report. */
+/** Sends the records of one request or stream in order, and returns their delivery reports. */
 final class RecordProducer {
     private static final Logger log = LoggerFactory.getLogger(RecordProducer.class);
     private static final int UNKNOWN_TOPIC_OR_PARTITION = 40401;
 
     private final RecordSender sender;
+    private final RecordSender.InOrder inOrder;
     private final DataParts parts;
     private final ProduceThrottle throttle;
 
     RecordProducer(RecordSender sender, DataParts parts, ProduceThrottle throttle) {
         this.sender = sender;
+        this.inOrder = sender.inOrder();
         this.parts = parts;
         this.throttle = throttle;
     }
@@ -69,7 +71,7 @@ final class RecordProducer {
                 throw HttpError.coded(UNKNOWN_TOPIC_OR_PARTITION, "This server does not host this topic-partition.");
             }
             throttle.admit(outgoing.record());
-            return sender.send(outgoing.record()).thenApply(sent -> outgoing.acknowledge(answer, clusterId, sent));
+            return inOrder.send(outgoing.record()).thenApply(sent -> outgoing.acknowledge(answer, clusterId, sent));
         } catch (HttpError refusal) {
             return CompletableFuture.failedFuture(refusal);
         }
