@@ -37,7 +37,7 @@ public final class ProducerBuffers {
         private final Producer<?, ?> producer;
         private final long bytes;
         private final Metric available;
-        private long held;
+        private final AtomicLong held = new AtomicLong();
 
         private Of(Producer<?, ?> producer, long bytes) {
             this.producer = producer;
@@ -55,16 +55,17 @@ public final class ProducerBuffers {
             }
         }
 
-        private synchronized boolean wouldGrowBeyondShare() {
+        private boolean wouldGrowBeyondShare() {
             long used = bytes - ((Number) available.metricValue()).longValue();
-            total.addAndGet(Math.max(0, used - held));
-            held = Math.max(held, used);
-            return used == held && used >= shareBytes;
+            long before = used > held.get() ? held.getAndAccumulate(used, Math::max) : held.get();
+            if (used > before) {
+                total.addAndGet(used - before);
+            }
+            return used >= before && used >= shareBytes;
         }
 
-        synchronized void release() {
-            total.addAndGet(-held);
-            held = 0;
+        void release() {
+            total.addAndGet(-held.getAndSet(0));
         }
     }
 }
