@@ -17,7 +17,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
-/** The faults of Kafka 4.4.0 that the twin allows for. {@code docs/compatibility.md} lists them. */
+/** The faults of Kafka 4.4.0 that the twin allows for. {@code docs/internals/twin-test.md} lists them. */
 final class KafkaFaults {
     private KafkaFaults() {}
 
