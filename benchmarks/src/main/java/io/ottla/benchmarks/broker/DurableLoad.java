@@ -69,7 +69,7 @@ public final class DurableLoad {
         try (KeyedClient client =
                 new KeyedClient(run, program, cluster.clients().bootstrap(), workload)) {
             KeyedLoad load = new KeyedLoad(run, cluster.broker(), client, workload);
-            load.measureAtUsualRate();
+            KeyedLoad.measureAtUsualRate(run, List.of(load));
             if (workload.equals(USUAL) || workload.equals("48-" + WITHOUT_FSYNC)) {
                 load.findHighestRate();
             }

@@ -10,12 +10,15 @@ import io.ottla.benchmarks.rig.WarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
- * What services send: a few keyed records at a time, to many partitions, with {@code acks=all}. The products run one after the
- * other, because three idle nodes would take CPU from the measured ones.
+ * What services send: a few keyed records at a time, to many partitions, with {@code acks=all}. Two builds of Ottla run side by side, and
+ * their samples alternate. Otherwise the products run one after the other, because idle nodes would take CPU from the measured ones.
  */
 public final class KeyedLoad {
     static final int PARTITIONS = 48;
@@ -39,39 +42,65 @@ public final class KeyedLoad {
         Path program = KeyedClient.compile(run);
         for (String workload : run.workloads("one-node", "three-nodes")) {
             int nodes = workload.equals("one-node") ? 1 : 3;
-            for (String product : run.brokers(1)) {
-                try (Cluster cluster = run.cluster(product, nodes).start()) {
-                    String topic = cluster.clients().create(Clients.topic("keyed", PARTITIONS, nodes));
-                    try (KeyedClient client =
-                            new KeyedClient(run, program, cluster.clients().bootstrap(), topic)) {
-                        KeyedLoad load = new KeyedLoad(run, cluster.broker(), client, workload);
-                        load.measureAtUsualRate();
-                        load.findHighestRate();
-                    }
+            if (nodes == 1 && !run.peerBroker().equals("kafka")) {
+                measure(run, program, workload, nodes, run.brokers(1));
+            } else {
+                for (String product : run.brokers(1)) {
+                    measure(run, program, workload, nodes, List.of(product));
                 }
             }
         }
     }
 
-    void measureAtUsualRate() throws Exception {
-        client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
-        WarmUp.run(run, recorder, () -> {
-            Window window = window();
-            return new WarmUp.Cost(
-                    window.micros(window.used().broker()), window.used().compilerPercent());
-        });
-        for (int round = 1; round <= run.rounds(3); round++) {
-            Window window = window();
-            recorder.add("broker_cpu_us_per_record", window.micros(window.used().broker()));
-            recorder.add(
-                    "without_jit_us_per_record", window.micros(window.used().withoutCompiler()));
-            recorder.add(
-                    "wake_ups_per_record",
-                    (double) window.wakeUps() / window.sample().records());
-            recorder.add("p50_ms", window.sample().medianMs());
-            recorder.add("p99_ms", window.sample().p99Ms());
-            recorder.noise(window.used().othersPercent());
+    private static void measure(Run run, Path program, String workload, int nodes, List<String> products)
+            throws Exception {
+        List<Cluster> clusters = new ArrayList<>();
+        List<KeyedLoad> loads = new ArrayList<>();
+        for (String product : products) {
+            Cluster cluster = run.cluster(product, nodes).start();
+            clusters.add(cluster);
+            String topic = cluster.clients().create(Clients.topic("keyed", PARTITIONS, nodes));
+            KeyedClient client = new KeyedClient(run, program, cluster.clients().bootstrap(), topic);
+            loads.add(new KeyedLoad(run, cluster.broker(), client, workload));
         }
+        measureAtUsualRate(run, loads);
+        for (KeyedLoad load : loads) {
+            load.findHighestRate();
+            load.client.close();
+        }
+        for (Cluster cluster : clusters) {
+            cluster.close();
+        }
+    }
+
+    static void measureAtUsualRate(Run run, List<KeyedLoad> loads) throws Exception {
+        Map<Samples.Recorder, Callable<WarmUp.Cost>> warming = new LinkedHashMap<>();
+        for (KeyedLoad load : loads) {
+            load.client.run(PARTITIONS, Duration.ofSeconds(1)); // The group forms, and the producers get their ids.
+            warming.put(load.recorder, () -> {
+                Window window = load.window();
+                return new WarmUp.Cost(
+                        window.micros(window.used().broker()), window.used().compilerPercent());
+            });
+        }
+        WarmUp.run(run, warming);
+        for (int round = 1; round <= run.rounds(3); round++) {
+            for (KeyedLoad load : loads) {
+                load.sample();
+            }
+        }
+    }
+
+    private void sample() throws IOException {
+        Window window = window();
+        recorder.add("broker_cpu_us_per_record", window.micros(window.used().broker()));
+        recorder.add("without_jit_us_per_record", window.micros(window.used().withoutCompiler()));
+        recorder.add(
+                "wake_ups_per_record",
+                (double) window.wakeUps() / window.sample().records());
+        recorder.add("p50_ms", window.sample().medianMs());
+        recorder.add("p99_ms", window.sample().p99Ms());
+        recorder.noise(window.used().othersPercent());
     }
 
     void findHighestRate() throws IOException {
