@@ -119,6 +119,14 @@ class LauncherTest {
         assertThat(collectors("mirror")).containsExactly("-XX:+UseParallelGC");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2, start, -Xms64m", "8, start, -Xms512m", "32, dev, -Xms512m", "32, dev --nodes 3, -Xms64m"})
+    void startsWithALargerHeapOnManyCores(int cores, String command, String option) throws Exception {
+        box.environment.put("OTTLA_NODE_OPTS", "-XX:ActiveProcessorCount=" + cores);
+
+        assertThat(box.run(command.split(" ", -1)).out()).contains(option, "-Xmx1g");
+    }
+
     @Test
     void addsNoCollectorToTheOneThatTheUserNames() throws Exception {
         box.environment.put("OTTLA_HEAP_OPTS", "-Xmx8g");

@@ -210,7 +210,7 @@ class V2Test {
     }
 
     @Test
-    void aRecordThatItsFormatCannotReadTakesNoOtherWithIt() {
+    void onlyASeekPassesARecordThatItsFormatCannotRead() {
         produce(
                 "mostly",
                 BINARY,
@@ -224,8 +224,15 @@ class V2Test {
                 .containsExactly(1);
         assertThat(post(instance + "/offsets", "").status()).isEqualTo(200);
         assertThat(committed(instance, "mostly")).isEqualTo(1);
-        assertThat(rest.get(instance + "/records?timeout=10000", "Accept", JSON).errorCode())
-                .isEqualTo(40801);
+        for (int again = 0; again < 3; again++) {
+            Answer failed = rest.get(instance + "/records?timeout=10000", "Accept", JSON);
+            assertThat(failed.errorCode()).isEqualTo(40801);
+            assertThat(failed.json().path("message").asText()).contains("topic mostly, partition 0, offset 1.");
+        }
+        assertThat(post(instance + "/offsets", "").status()).isEqualTo(200);
+        assertThat(committed(instance, "mostly")).isEqualTo(1);
+
+        post(instance + "/positions", "{'offsets':[{'topic':'mostly','partition':0,'offset':2}]}");
         assertThat(read(instance, JSON, 1))
                 .extracting(record -> record.path("value").asInt())
                 .containsExactly(2);

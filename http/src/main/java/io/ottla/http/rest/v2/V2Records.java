@@ -59,8 +59,8 @@ final class V2Records {
     }
 
     /**
-     * Decodes records up to the first error, or until the text that schemas give reaches its limit, and leaves the rest to the next read. An error in the first record is thrown;
-     * that record is skipped only if it is bad itself.
+     * Decodes records up to the first error, or until the text that schemas give reaches its limit, and leaves the rest to the next read.
+     * An error in the first record fails the read. Only a seek passes that record, because it may be sound: its schema may be missing.
      */
     private ArrayNode entries(String format, MemberConsumer consumer, List<ConsumerRecord<byte[], byte[]>> records) {
         ArrayNode entries = Json.object().arrayNode();
@@ -79,10 +79,9 @@ final class V2Records {
                     entries.addRawValue(new RawValue(entry));
                 }
             } catch (HttpError refused) {
-                boolean passedOver = entries.isEmpty() && SchemaFormats.isBadRecord(refused);
-                consumer.takeBack(records.subList(passedOver ? 1 : entries.size(), records.size()));
+                consumer.takeBack(records.subList(entries.size(), records.size()));
                 if (entries.isEmpty()) {
-                    throw refused;
+                    throw SchemaFormats.isBadRecord(refused) ? withPlace(refused, record) : refused;
                 }
                 break;
             } catch (RuntimeException failure) {
@@ -93,12 +92,19 @@ final class V2Records {
         return entries;
     }
 
+    private static HttpError withPlace(HttpError refused, ConsumerRecord<byte[], byte[]> record) {
+        return HttpError.coded(
+                refused.status(),
+                refused.code(),
+                refused.reason().replaceFirst("\\.$", "") + ". The consumer stays at topic " + record.topic()
+                        + ", partition "
+                        + record.partition() + ", offset " + record.offset()
+                        + ". To skip this record, post the offset " + (record.offset() + 1) + " to .../positions.");
+    }
+
     private ObjectNode entry(String format, ConsumerRecord<byte[], byte[]> record) {
         if (record instanceof OversizedRecord oversized) {
-            throw HttpError.coded(
-                    SchemaFormats.TOO_LARGE,
-                    "Offset " + record.offset() + " of " + record.topic() + "-" + record.partition() + " is skipped. "
-                            + oversized.reason());
+            throw HttpError.coded(SchemaFormats.TOO_LARGE, oversized.reason());
         }
         ObjectNode entry = Json.object().put("topic", record.topic());
         entry.set("key", record.key() == null ? NullNode.getInstance() : data(format, Written.key(record)));
