@@ -3,6 +3,7 @@ package io.ottla.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /** Collects the batches' leader epochs. No checksum covers them, so they replace the checkpoint only if they never fall. One thread. */
 final class EpochRuns implements SegmentSurvey.Visitor {
@@ -18,7 +19,7 @@ final class EpochRuns implements SegmentSurvey.Visitor {
         Run before = runs.isEmpty() ? null : runs.get(runs.size() - 1);
         if (before != null && epoch == before.epoch) {
             runs.set(runs.size() - 1, new Run(epoch, before.first, batch.lastOffset(), false));
-        } else if (before != null && epoch < before.epoch) {
+        } else if (epoch < (before == null ? RecordBatch.NO_PARTITION_LEADER_EPOCH : before.epoch)) {
             fall = true;
         } else if (epoch >= 0) {
             runs.add(new Run(epoch, batch.baseOffset(), batch.lastOffset(), true));

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /**
  * Compares the indexes and leader epochs of one intact segment with its batches, and rebuilds what is wrong (safety rule R11). It needs no
@@ -50,7 +51,7 @@ final class IndexRepair implements SegmentSurvey.Visitor {
 
     private boolean hasKnownEpoch(BatchCursor batch) throws IOException {
         int epoch = batch.leaderEpoch();
-        return epoch < 0
+        return epoch == RecordBatch.NO_PARTITION_LEADER_EPOCH
                 || batch.baseOffset() < view.localStartOffset()
                 || view.epochOf(batch.baseOffset()).orElse(-1) == epoch;
     }

@@ -160,6 +160,18 @@ class IndexRepairTest extends DamagedLogFixture {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void aNegativeEpochIsDamageToo(int segment) {
+        writeInTwoMoreEpochs();
+        byte[] intact = disk.content(file(segment, SegmentFiles.LOG));
+        flipIn(file(segment, SegmentFiles.LOG), 12, 0x80);
+
+        assertThat(faults()).singleElement().matches(IndexFault::rebuilt);
+
+        assertThat(disk.content(file(segment, SegmentFiles.LOG))).isEqualTo(intact);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theDamagedEpochsOfTheLastBatchOrOfSeveralAreReportedAndNotBelieved(boolean last) {
         List<EpochStart> epochs = writeInTwoMoreEpochs();

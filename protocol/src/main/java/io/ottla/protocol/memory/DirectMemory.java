@@ -1,8 +1,6 @@
 package io.ottla.protocol.memory;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.ottla.limits.HeapAccount;
 import java.lang.management.ManagementFactory;
 
@@ -24,33 +22,6 @@ public record DirectMemory(long bytes) {
     /** That of this process: {@code -XX:MaxDirectMemorySize}, or as much as the heap may have where that is not given. */
     public static DirectMemory ofThisProcess() {
         return Known.MEMORY;
-    }
-
-    /**
-     * The allocator of all sockets. Netty's default has two arenas for each core, and each keeps a chunk that may be nearly empty.
-     * These chunks must fit into a part of the last eighth.
-     */
-    public static ByteBufAllocator allocator() {
-        return Pool.ALLOCATOR;
-    }
-
-    private static final class Pool {
-        private static final ByteBufAllocator ALLOCATOR = create();
-
-        private static ByteBufAllocator create() {
-            int pageBytes = PooledByteBufAllocator.defaultPageSize();
-            int order = PooledByteBufAllocator.defaultMaxOrder();
-            long chunks = Math.max(4, ofThisProcess().bytes() / 16 / ((long) pageBytes << order));
-            return new PooledByteBufAllocator(
-                    true,
-                    Math.min(4, PooledByteBufAllocator.defaultNumHeapArena()),
-                    (int) Math.min(chunks, PooledByteBufAllocator.defaultNumDirectArena()),
-                    pageBytes,
-                    order,
-                    PooledByteBufAllocator.defaultSmallCacheSize(),
-                    PooledByteBufAllocator.defaultNormalCacheSize(),
-                    PooledByteBufAllocator.defaultUseCacheForAllThreads());
-        }
     }
 
     /** Read when it is first needed. */

@@ -1,5 +1,6 @@
 package io.ottla.protocol.tls;
 
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
@@ -7,7 +8,6 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.protocol.memory.DirectMemory;
 import java.security.Provider;
 import java.security.Security;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class TlsEngines {
         try {
             SslContext context = builder.build();
             // Only an engine checks the names of protocols and cipher suites.
-            ReferenceCountUtil.release(context.newEngine(DirectMemory.allocator()));
+            ReferenceCountUtil.release(context.newEngine(PooledByteBufAllocator.DEFAULT));
             return context;
         } catch (SSLException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
