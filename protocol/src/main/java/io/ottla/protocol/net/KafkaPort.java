@@ -17,6 +17,7 @@ import io.ottla.protocol.net.frames.RequestParser;
 import io.ottla.protocol.net.memory.RequestBudgets;
 import io.ottla.protocol.net.memory.RequestMemory;
 import io.ottla.protocol.net.sockets.EventLoopSockets;
+import io.ottla.protocol.net.sockets.SocketBuffers;
 import io.ottla.protocol.net.sockets.Transport;
 import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.protocol.quota.ConnectionRates;
@@ -179,7 +180,7 @@ public final class KafkaPort implements AutoCloseable {
                 .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childOption(ChannelOption.ALLOCATOR, DirectMemory.allocator())
+                .childOption(ChannelOption.ALLOCATOR, SocketBuffers.ALLOCATOR)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, OUTBOUND_BYTES)
                 .childHandler(new Accepted(listener));
         if (settings.receiveBufferBytes() > 0) {

@@ -11,7 +11,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.ottla.protocol.memory.DirectMemory;
 import io.ottla.protocol.outbound.connection.Delivery;
 import io.ottla.protocol.outbound.connection.ResponseReader;
 import io.ottla.protocol.outbound.connection.Sockets;
@@ -41,7 +40,7 @@ public final class EventLoopSockets implements Sockets {
                 .group(dispatcher.loop())
                 .channel(transport.channel())
                 .option(ChannelOption.TCP_NODELAY, true)
-                .option(ChannelOption.ALLOCATOR, DirectMemory.allocator())
+                .option(ChannelOption.ALLOCATOR, SocketBuffers.ALLOCATOR)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         target.connectTimeout().toMillis());
         ChannelStage stage = new ChannelStage(
