@@ -22,6 +22,7 @@ class UsersTextTest {
     private static final Set<String> OWN_TEXT = Set.of(
             "Checkpoint",
             "CleanShutdown",
+            "CommandHelp",
             "DevNode",
             "HeldLogs",
             "JsonError",
@@ -30,6 +31,7 @@ class UsersTextTest {
             "Pipe",
             "ProcessIo",
             "ProduceEndpoints",
+            "Profiles",
             "Promise",
             "Refusals",
             "SettingTable",
