@@ -2,6 +2,7 @@ package io.ottla.coordinators;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.coordinators.share.ShareStateTopic;
 import io.ottla.limits.HeapAccount;
@@ -41,16 +42,20 @@ final class ShardReturn {
         context.node().system().classicSystem().registerOnTermination(watch::close);
     }
 
-    /** The coordinators' partitions that this node leads in place of a preferred leader that is in sync. */
+    /** The coordinators' partitions that this node leads in place of an earlier replica that is in sync. */
     private static List<Controller.PartitionName> lentTo(int nodeId, MetadataImage image) {
         return Stream.of(Topic.GROUP_METADATA_TOPIC_NAME, Topic.TRANSACTION_STATE_TOPIC_NAME, ShareStateTopic.NAME)
                 .flatMap(name -> image.topics().topic(name).stream())
                 .flatMap(topic -> topic.partitions().stream()
-                        .filter(partition -> partition.leader() == nodeId
-                                && partition.replicas().get(0) != nodeId)
-                        .filter(partition ->
-                                partition.isr().contains(partition.replicas().get(0)))
+                        .filter(partition -> partition.leader() == nodeId && firstInSync(partition) != nodeId)
                         .map(partition -> new Controller.PartitionName(topic.name(), partition.partition())))
                 .toList();
+    }
+
+    private static int firstInSync(PartitionImage partition) {
+        return partition.replicas().stream()
+                .filter(partition.isr()::contains)
+                .findFirst()
+                .orElse(partition.leader());
     }
 }

@@ -144,9 +144,17 @@ public final class HeapAccount {
         return bytes <= 0
                 || held() + bytes <= rule.limit()
                 || isNearlyEmpty(holder.share(), bytes)
-                || (rule.admits(held(), bytesOf(holder), bytes)
-                        && rule.withReserve(partOfReserve(holder)).admits(held(), bytesOf(holder), bytes))
+                || admitsToReserve(rule.withReserve(partOfReserve(holder)), bytesOf(holder), bytes)
                 || refuse("more " + holder);
+    }
+
+    /** Half of the reserve is open to whoever holds far less than the largest holder. */
+    private boolean admitsToReserve(Fairness rule, long own, long more) {
+        return rule.admits(held(), own, more)
+                || (held() + more <= rule.limit() + rule.reserve() / 2
+                        && holdings.values().stream()
+                                .anyMatch(other -> other.holder().share() != HeapShare.FAILOVER
+                                        && other.get() / FREE_FOR_EACH >= own + more));
     }
 
     /** Each share has a little room whatever the others hold. Deleting a schema needs a producer and a transaction. */

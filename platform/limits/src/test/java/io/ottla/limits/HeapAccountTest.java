@@ -234,4 +234,15 @@ class HeapAccountTest {
         heap.add(registry, 8 * MIB);
         assertThat(heap.admits(registry, 128)).isFalse();
     }
+
+    @Test
+    void aTeamWithATenthOfTheLargestGoesOnAfterThatIsRefused() {
+        Holder carol = new Holder(HeapShare.GROUPS, "carol*");
+        heap.add(new Holder(HeapShare.GROUPS, "alice*"), 400 * MIB);
+        heap.add(carol, 40 * MIB);
+        heap.add(new Holder(HeapShare.FAILOVER, "another node"), heap.limit() - heap.held());
+
+        assertThat(heap.admits(new Holder(HeapShare.GROUPS, "alice*"), 1)).isFalse();
+        assertThat(heap.admits(carol, MIB)).isTrue();
+    }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides about elections that an operator asks for (KIP-460), or a broker that has reopened a failed log. */
@@ -94,11 +95,22 @@ public final class ElectionDecisions {
                 new PartitionDraft(topic.get().id(), partition, defaults.of(image, name.topic()), brokers);
         wanted.reopenedBy().flatMap(brokers::idOf).ifPresent(draft::servesAgain);
         Optional<PartitionChange> change =
-                (kind == Election.PREFERRED ? draft.preferFirst() : draft.uncleanly()).change();
+                (kind == Election.PREFERRED ? preferred(draft, name, partition) : draft.uncleanly()).change();
         change.ifPresent(changes::add);
         int leader = change.map(PartitionChange::leader).orElse(partition.leader());
         Errors error = error(kind, partition, leader);
         return new PartitionResult(name, error, error == Errors.NONE ? "" : error.message());
+    }
+
+    /** Coordinators take heap where they lead. So while their preferred replica is away, the next one in sync stands in for it. */
+    private static PartitionDraft preferred(PartitionDraft draft, PartitionName name, PartitionImage partition) {
+        List<Integer> inSync =
+                partition.replicas().stream().filter(partition.isr()::contains).toList();
+        boolean standsIn = Topic.isInternal(name.topic())
+                && partition.hasLeader()
+                && !inSync.isEmpty()
+                && !inSync.contains(partition.replicas().get(0));
+        return standsIn ? draft.ledByOneOf(inSync.subList(0, 1)) : draft.preferFirst();
     }
 
     /** Whether the node may still be opening this log. A node with a stalled directory is unfenced before the logs in it are open. */

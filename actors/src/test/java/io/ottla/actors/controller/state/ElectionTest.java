@@ -14,6 +14,8 @@ import io.ottla.actors.metadata.PartitionImage;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who leads when brokers go and come, and when an operator asks. */
 class ElectionTest {
@@ -123,6 +125,23 @@ class ElectionTest {
         assertThat(elect(caughtUp, Election.PREFERRED).error()).isEqualTo(Errors.NONE);
         assertThat(orders(elected(caughtUp, Election.PREFERRED)).leader()).isEqualTo(1);
         assertThat(elect(three, Election.PREFERRED).error()).isEqualTo(Errors.ELECTION_NOT_NEEDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"__consumer_offsets, 2", "orders, 3"})
+    void onlyForCoordinatorsTheNextReplicaStandsInForAPreferredOneThatIsAway(String topic, int leader) {
+        MetadataImage whole = Clusters.with(Clusters.of(3), topic, 3, List.of(List.of(1, 2, 3)));
+        MetadataImage back = Clusters.inSync(Clusters.unfenced(Clusters.fenced(whole, 2, 1), 2), topic, 3, 2);
+        ElectLeaders wanted =
+                new ElectLeaders(Election.PREFERRED, List.of(new PartitionName(topic, 0)), TestRefs.nobody());
+
+        MetadataImage after = MetadataReplay.replay(
+                back,
+                new ElectionDecisions(PartitionRules.DEFAULT)
+                        .elect(back, wanted)
+                        .events());
+
+        assertThat(Clusters.partition(after, topic, 0).leader()).isEqualTo(leader);
     }
 
     @Test

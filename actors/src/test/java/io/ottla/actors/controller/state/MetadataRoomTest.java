@@ -70,7 +70,7 @@ class MetadataRoomTest {
 
     @Test
     void ofATopicOnlyLongValuesCount() {
-        heap.add(new Holder(HeapShare.GROUPS, "others"), heap.heapBytes());
+        heap.add(new Holder(HeapShare.SETTINGS, "others"), heap.heapBytes());
         MetadataImage image = Clusters.of(1);
         ConfigResource topic = ConfigResource.topic("orders");
 

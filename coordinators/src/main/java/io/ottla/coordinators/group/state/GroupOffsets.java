@@ -20,9 +20,6 @@ import org.apache.kafka.common.Uuid;
  * that came after it.
  */
 final class GroupOffsets {
-    /** Metadata may grow by this much for nothing, so that a full node takes ordinary commits. */
-    private static final int FREE_GROWTH_BYTES = 250;
-
     /** An open transaction's table, and its entries in this group and in the shard. */
     private static final int TRANSACTION_BYTES = 400;
 
@@ -93,7 +90,7 @@ final class GroupOffsets {
     long growth(OffsetToCommit offset) {
         OffsetRow known = committed.find(OffsetRow.key(offset.partition()));
         long more = OffsetRow.BYTES + HeapBytes.of(offset.metadata()) - (known == null ? 0 : known.heapBytes());
-        return known != null && more < FREE_GROWTH_BYTES ? 0 : more;
+        return Math.max(0, more);
     }
 
     /** Those of the partitions whose offset an open transaction may change; all such partitions without a choice. */
