@@ -22,7 +22,6 @@ class UsersTextTest {
     private static final Set<String> OWN_TEXT = Set.of(
             "Checkpoint",
             "CleanShutdown",
-            "CommandHelp",
             "DevNode",
             "HeldLogs",
             "JsonError",

@@ -263,4 +263,22 @@ class GroupOffsetsTest {
     private static Errors error(Asked<OffsetsAnswer> asked) {
         return asked.get().error();
     }
+
+    @Test
+    void metadataThatGrowsInSmallStepsCountsEachTime() {
+        group.commit("", -1, withMetadata(10));
+
+        assertThat(growthOf(withMetadata(11))).isEqualTo(1);
+        assertThat(growthOf(withMetadata(10))).isZero();
+        assertThat(growthOf(withMetadata(0))).isZero();
+    }
+
+    private static OffsetToCommit withMetadata(int chars) {
+        return new OffsetToCommit(ORDERS, Uuid.ZERO_UUID, 1, -1, "m".repeat(chars), -1L);
+    }
+
+    private long growthOf(OffsetToCommit offset) {
+        return group.group.growth(new GroupCommand.CommitOffsets(
+                TestGroup.ID, "", Optional.empty(), -1, Optional.empty(), true, List.of(offset), answer -> {}));
+    }
 }
