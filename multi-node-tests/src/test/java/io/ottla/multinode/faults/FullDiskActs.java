@@ -42,14 +42,20 @@ final class FullDiskActs {
             for (int bytes : List.of(500_000, 20_000, 1_000)) {
                 sendUntilFull(scene, producer, new ProducerRecord<>(topic, "x".repeat(bytes)));
             }
-            // A follower may have room left for all that its full leader took.
-            for (String own : ownTopics) {
-                for (int bytes : List.of(20_000, 1_000)) {
-                    sendUntilFull(scene, producer, new ProducerRecord<>(own, "x".repeat(bytes)));
+            // A follower may have room left for all that its full leader took. A node that gives up its reserve has
+            // room again.
+            scene.watch().await("a warning of each node", () -> {
+                for (String own : ownTopics) {
+                    for (int bytes : List.of(20_000, 1_000)) {
+                        sendUntilRefused(producer, new ProducerRecord<>(own, "x".repeat(bytes)));
+                    }
                 }
-            }
+                assertThat(scene.nodes())
+                        .allSatisfy(node -> assertThat(
+                                        scene.node(node).readiness().warnings().toString())
+                                .contains("full_disk:"));
+            });
         }
-        scene.nodes().forEach(node -> scene.awaitWarning(List.of(node), "full_disk"));
 
         scene.note("the controller works");
         scene.deleteTopic(scene.createTopic("entry", scene.nodes().subList(0, 1), Map.of()));
@@ -68,13 +74,15 @@ final class FullDiskActs {
 
     private static void sendUntilFull(
             Scene scene, Producer<String, String> producer, ProducerRecord<String, String> record) {
-        scene.watch().await("a full disk", () -> {
-            Throwable refusal = null;
-            while (refusal == null) {
-                refusal = catchThrowable(() -> JavaClients.get(producer.send(record)));
-            }
-            assertThat(refusal).isInstanceOf(RetriableException.class).isInstanceOf(KafkaStorageException.class);
-        });
+        scene.watch().await("a full disk", () -> sendUntilRefused(producer, record));
+    }
+
+    private static void sendUntilRefused(Producer<String, String> producer, ProducerRecord<String, String> record) {
+        Throwable refusal = null;
+        while (refusal == null) {
+            refusal = catchThrowable(() -> JavaClients.get(producer.send(record)));
+        }
+        assertThat(refusal).isInstanceOf(RetriableException.class).isInstanceOf(KafkaStorageException.class);
     }
 
     private static void free(Scene scene, String topic, int way) {
