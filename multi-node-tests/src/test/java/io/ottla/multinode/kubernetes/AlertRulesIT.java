@@ -66,6 +66,9 @@ class AlertRulesIT {
                 kafka_server_replicamanager_underminisrpartitioncount{} 1+0x40
                 kafka_server_replicamanager_underreplicatedpartitions{} 1+0x40
                 kafka_log_logmanager_offlinelogdirectorycount{} 1+0x40
+                kafka_server_replicamanager_produceridcount{} 1000001+0x40
+                kafka_server_replicamanager_partitionswithlatetransactionscount{} 1+0x40
+                kafka_cluster_partition_laststableoffsetlag{topic="orders",partition="0",} 1+1x40
                 kafka_consumergroup_lag_sum{consumergroup="zeta",topic="orders",} 10001+0x40
                 ottla_queue_jobs_dropped_total{consumergroup="zeta",topic="jobs",cause="rejected",} 0+1x40
                 ottla_disk_size_bytes{} 1000+0x40

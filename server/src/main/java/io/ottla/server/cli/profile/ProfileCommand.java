@@ -17,6 +17,7 @@ import io.ottla.server.cli.output.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,14 +118,21 @@ public final class ProfileCommand extends CommandGroup {
                 console.err().println("ottla: " + unusable.getMessage());
             }
         }
-        Table table = new Table("NAME", "BROKERS", "URL", "REGISTRY", "LOGIN", "DEFAULT");
-        rows.forEach(one -> table.row(
+        // Without a default, the table has the released columns alone.
+        int columns = chosen.isPresent() ? 6 : 5;
+        String[] titles = {"NAME", "BROKERS", "URL", "REGISTRY", "LOGIN", "DEFAULT"};
+        Table table = new Table(Arrays.copyOf(titles, columns));
+        for (Row one : rows) {
+            Object[] cells = {
                 one.name(),
                 Words.orDash(one.brokers()),
                 Words.orDash(one.url()),
                 Words.orDash(one.registry()),
                 Words.orDash(one.login()),
-                one.isDefault() ? "yes" : "-"));
+                one.isDefault() ? "yes" : "-"
+            };
+            table.row(Arrays.copyOf(cells, columns));
+        }
         output.print(console.out(), rows, table::print);
         return rows.size() == names.size() ? 0 : 1;
     }
