@@ -2,6 +2,7 @@ package io.ottla.multinode.hostile;
 
 import static io.ottla.multinode.harness.JavaClients.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.multinode.harness.ClusterOfProcesses;
@@ -27,6 +28,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -110,7 +112,13 @@ class FullHeapIT {
                     List<String> listed = get(admin.listGroups().valid()).stream()
                             .map(GroupListing::groupId)
                             .toList();
-                    get(admin.deleteConsumerGroups(listed).all());
+                    // The client repeats a deletion whose shard was unloaded before it answered.
+                    admin.deleteConsumerGroups(listed)
+                            .deletedGroups()
+                            .values()
+                            .forEach(one -> assertThat(catchThrowable(() -> get(one)))
+                                    .matches(
+                                            failure -> failure == null || failure instanceof GroupIdNotFoundException));
                     deleted.addAll(listed);
                     return deleted.containsAll(team.groups);
                 });
