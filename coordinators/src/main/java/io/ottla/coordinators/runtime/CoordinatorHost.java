@@ -111,6 +111,7 @@ final class CoordinatorHost extends AbstractBehavior<CoordinatorHost.Command> {
                 leaderEpoch,
                 kind.apply(leaderEpoch),
                 memory.begin(partition),
+                memory::exceedsReserve,
                 moments,
                 blocking.apply(handle),
                 over -> self.tell(new TermOver(handle, over)));

@@ -21,6 +21,7 @@ import io.ottla.limits.LimitRefusals;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     private final Moments moments;
     private final EntityJournal journal;
     private final Charge memory;
+    private final BooleanSupplier overloaded;
     private EntityListing listed;
     private long tickAtMs = Long.MAX_VALUE;
     private long received;
@@ -55,6 +57,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
             ActorRef<CoordinatorShard.Command> shard,
             Entity entity,
             Charge memory,
+            BooleanSupplier overloaded,
             EntityJournal journal,
             Moments moments,
             Duration writeTimeout) {
@@ -67,6 +70,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
         this.journal = journal;
         this.turns = new Turns(entity, new TurnsHost(), writeTimeout.toMillis());
         this.memory = memory;
+        this.overloaded = overloaded;
         entity.start(moments.now());
         armTimer();
     }
@@ -74,18 +78,21 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
     /**
      * The actor of an entity that goes live.
      *
+     * @param overloaded whether the heap is short only until the node has given shards back
      * @param writeTimeout how long somebody waits for a write before being told to try again
      */
     static Behavior<Command> create(
             ActorRef<CoordinatorShard.Command> shard,
             Entity entity,
             Charge memory,
+            BooleanSupplier overloaded,
             EntityJournal journal,
             Moments moments,
             Duration writeTimeout) {
         return Behaviors.setup(context -> Behaviors.<Command>withTimers(timers -> {
             try {
-                return new EntityActor(context, timers, shard, entity, memory, journal, moments, writeTimeout);
+                return new EntityActor(
+                        context, timers, shard, entity, memory, overloaded, journal, moments, writeTimeout);
             } catch (RuntimeException failure) {
                 return FailedEntity.create(shard, entity.id(), failure);
             }
@@ -169,7 +176,7 @@ final class EntityActor extends AbstractBehavior<EntityActor.Command> {
             return Errors.NONE;
         }
         LimitRefusals.COORDINATOR_MEMORY.add();
-        return isNew ? Errors.POLICY_VIOLATION : Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        return isNew && !overloaded.getAsBoolean() ? Errors.POLICY_VIOLATION : Errors.COORDINATOR_LOAD_IN_PROGRESS;
     }
 
     private Behavior<Command> onCommitted(Committed committed) {

@@ -75,6 +75,7 @@ final class HostedEntities {
                 context.getSelf(),
                 entity,
                 awake.charge(),
+                term.overloaded(),
                 term.kind().journal(entity),
                 term.moments(),
                 term.kind().writeTimeout()));

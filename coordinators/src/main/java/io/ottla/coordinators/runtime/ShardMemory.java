@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /** The heap of a node's shards of one topic. It also reserves room for the shards that a failover would add (safety rule P3). Thread-safe. */
@@ -24,17 +25,26 @@ final class ShardMemory implements AutoCloseable {
     private final HeapAccount heap;
     private final Map<Integer, Tally> shards = new ConcurrentHashMap<>();
     private final Tally failover;
+    private final IntSupplier reservedShards;
 
     /** {@code unload} ends the term of a partition's shard. */
     ShardMemory(HeapAccount heap, int nodeId, Supplier<Optional<TopicImage>> topic, IntConsumer unload) {
         this.heap = heap;
+        this.reservedShards =
+                () -> topic.get().map(image -> ledAfterFailover(image, nodeId)).orElse(0);
         this.failover = heap.tally(tally -> {
-            long bytes = topic.get()
-                    .map(image -> bytesOfFurther(ledAfterFailover(image, nodeId)))
-                    .orElse(0L);
-            tally.set(Map.of(OTHER_NODE, bytes));
+            reserve(tally);
             unloadLargestIfOverrun(unload);
         });
+    }
+
+    private synchronized void reserve(Tally tally) {
+        tally.set(Map.of(OTHER_NODE, bytesOfFurther(reservedShards.getAsInt())));
+    }
+
+    /** Whether the node has more shards than one failover leaves it. That lasts until it has given some back. */
+    boolean exceedsReserve() {
+        return shards.size() > reservedShards.getAsInt();
     }
 
     /** Other nodes decide on this one's replicas and schemas. If those overrun the heap, shards give way and load again once they fit. */
@@ -52,6 +62,8 @@ final class ShardMemory implements AutoCloseable {
         end(partition);
         Tally tally = heap.tally();
         shards.put(partition, tally);
+        // The shard would otherwise count twice until the next tending: as loaded, and as reserved.
+        reserve(failover);
         return tally;
     }
 

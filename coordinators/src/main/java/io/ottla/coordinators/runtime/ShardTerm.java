@@ -5,6 +5,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.limits.Tally;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaderEpoch the epoch that its appends carry
  * @param kind what is coordinated, with its settings as they were when the term began
  * @param tally what its entities take of the heap; it is closed when the term ends
+ * @param overloaded whether the node has more shards than it keeps room for
  * @param moments tells the time
  * @param blocking runs what may wait for the disk
  * @param over told of the shard, once, when it has given the term up
@@ -24,6 +26,7 @@ record ShardTerm(
         int leaderEpoch,
         CoordinatorKind kind,
         Tally tally,
+        BooleanSupplier overloaded,
         Moments moments,
         Executor blocking,
         Consumer<ActorRef<CoordinatorShard.Command>> over) {

@@ -53,6 +53,8 @@ class EntityActorTest {
     /** The method of {@link #faultyGroup} that throws. */
     private String failingMethod = "";
 
+    private boolean overloaded;
+
     @Test
     void answersACommitWhenItIsCommittedAndShowsItFromThenOn() {
         List<OffsetsAnswer> answers = new ArrayList<>();
@@ -255,6 +257,21 @@ class EntityActorTest {
         decidesNothingWhileAssignmentsAreOnTheirWay();
     }
 
+    @Test
+    void aNewGroupMayTryAgainWhileTheNodeHoldsTheShardsOfTwoOthers() {
+        List<OffsetsAnswer> answers = new ArrayList<>();
+        heap.add(new Holder(HeapShare.GROUPS, "others"), heap.heapBytes() / 4 * 3);
+
+        overloaded = true;
+        commit(1, answers);
+        overloaded = false;
+        commit(1, answers);
+
+        assertThat(answers)
+                .extracting(OffsetsAnswer::error)
+                .containsExactly(Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.POLICY_VIOLATION);
+    }
+
     private Entity faultyGroup() {
         Entity group = new Group(ID, LIMITS, TestGroups.CONTEXT, TestGroups.NO_OTHERS);
         return (Entity) Proxy.newProxyInstance(
@@ -271,6 +288,7 @@ class EntityActorTest {
                 shard.getRef(),
                 entity,
                 new Charge(heap.tally(), Holder.of(HeapShare.GROUPS, null, ID)),
+                () -> overloaded,
                 () -> {},
                 new Moments(new ClusterClock(Clock.systemUTC(), Uptime::ms), System::nanoTime),
                 Duration.ofSeconds(5)));

@@ -48,8 +48,11 @@ class ShardMemoryTest {
 
         memory.begin(3).add(ALICE, 10 * MIB);
         memory.begin(4).add(ALICE, 10 * MIB);
-        heap.tend();
-        assertThat(heap.used(HeapShare.FAILOVER)).isZero();
+        assertThat(heap.used(HeapShare.FAILOVER)).as("no shard counts twice").isZero();
+        assertThat(memory.exceedsReserve()).isFalse();
+
+        memory.begin(5);
+        assertThat(memory.exceedsReserve()).isTrue();
 
         memory.close();
         assertThat(heap.used(HeapShare.GROUPS)).isZero();
