@@ -28,7 +28,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -106,25 +108,33 @@ class FullHeapIT {
                     .until(() -> team.call(node, "GET", "/console/api/problems", "")
                             .body()
                             .contains("to load __consumer_offsets-"));
-            Set<String> deleted = new HashSet<>();
-            try (Admin admin = JavaClients.admin(node.bootstrap())) {
+            Set<String> tried = new HashSet<>();
+            try (Admin admin = JavaClients.admin(node.bootstrap());
+                    Admin once = Admin.create(Map.of("bootstrap.servers", node.bootstrap(), "retries", 0))) {
                 await().atMost(PATIENCE).until(() -> {
                     List<String> listed = get(admin.listGroups().valid()).stream()
                             .map(GroupListing::groupId)
                             .toList();
-                    // The client repeats a deletion whose shard was unloaded before it answered.
-                    admin.deleteConsumerGroups(listed)
+                    once.deleteConsumerGroups(listed)
                             .deletedGroups()
-                            .values()
-                            .forEach(one -> assertThat(catchThrowable(() -> get(one)))
-                                    .matches(
-                                            failure -> failure == null || failure instanceof GroupIdNotFoundException));
-                    deleted.addAll(listed);
-                    return deleted.containsAll(team.groups);
+                            .forEach((group, deletion) -> assertDeletes(group, deletion, tried.add(group)));
+                    return listed.isEmpty() && tried.containsAll(team.groups);
                 });
             }
             await().atMost(PATIENCE).until(() -> gauge(team, node, "ottla_warnings{kind=\"memory\"}") == 0);
             node.closeAndForget();
+        }
+    }
+
+    /** A shard that is unloaded leaves the outcome open. Only after that may a listed group be gone. */
+    private static void assertDeletes(String group, KafkaFuture<Void> deletion, boolean firstTry) {
+        Throwable failure = catchThrowable(() -> get(deletion));
+        if (failure != null) {
+            System.out.println("the deletion of " + group + " ended with " + failure);
+            assertThat(failure)
+                    .as(group)
+                    .matches(cause -> cause instanceof RetriableException
+                            || (!firstTry && cause instanceof GroupIdNotFoundException));
         }
     }
 
