@@ -1,5 +1,6 @@
 package io.ottla.storage;
 
+import io.ottla.limits.Lanes;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
 import java.io.Closeable;
@@ -63,11 +64,8 @@ public final class WriteAheadLog implements Closeable {
 
     /** The lane for the next entry. It may take none: the log then fsyncs its own segment. */
     WriteAheadLane lane() {
-        WriteAheadLane chosen = lanes.get(0);
-        for (int next = 1; next < usedLanes && chosen.backlog() >= backlog; next++) {
-            chosen = lanes.get(next).backlog() < chosen.backlog() ? lanes.get(next) : chosen;
-        }
-        return chosen;
+        return lanes.get(
+                Lanes.choose(usedLanes, backlog, lane -> lanes.get(lane).backlog()));
     }
 
     /** Fsyncs the segments of full files, so that those can be reused. A later call resumes after a failure, unless an fsync has failed. */

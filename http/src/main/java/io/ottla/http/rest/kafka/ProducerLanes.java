@@ -1,5 +1,6 @@
 package io.ottla.http.rest.kafka;
 
+import io.ottla.limits.Lanes;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
@@ -28,7 +29,7 @@ final class ProducerLanes {
     int enter(Sequence sequence) {
         synchronized (sequence) {
             if (sequence.unacknowledged++ == 0) {
-                sequence.lane = firstWithoutBacklog();
+                sequence.lane = Lanes.choose(unacknowledged.length(), BACKLOG, unacknowledged::get);
             }
             unacknowledged.incrementAndGet(sequence.lane);
             return sequence.lane;
@@ -40,13 +41,5 @@ final class ProducerLanes {
             sequence.unacknowledged--;
             unacknowledged.decrementAndGet(sequence.lane);
         }
-    }
-
-    private int firstWithoutBacklog() {
-        int chosen = 0;
-        for (int next = 1; next < unacknowledged.length() && unacknowledged.get(chosen) >= BACKLOG; next++) {
-            chosen = unacknowledged.get(next) < unacknowledged.get(chosen) ? next : chosen;
-        }
-        return chosen;
     }
 }
