@@ -1,16 +1,17 @@
 package io.ottla.serdes;
 
+import io.ottla.schemas.InvalidSchema;
+import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.SchemaType;
 import io.ottla.serdes.registry.RegistryClient;
-import io.ottla.serdes.registry.SchemaReference;
 import io.ottla.serdes.registry.SchemaText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.errors.SerializationException;
 
 /** Collects the sources of the schemas that a schema builds on. */
 public final class SchemaSources {
-    private static final int MOST = 1000;
-
     private SchemaSources() {}
 
     /**
@@ -21,21 +22,36 @@ public final class SchemaSources {
      */
     public static Map<String, String> of(SchemaText schema, RegistryClient registry) {
         Map<String, String> sources = new LinkedHashMap<>();
-        collect(schema, registry, sources, 0);
+        named(schema, registry).forEach(source -> sources.put(source.name(), source.text()));
         return sources;
     }
 
-    private static void collect(SchemaText schema, RegistryClient registry, Map<String, String> sources, int depth) {
-        if (depth > MOST || sources.size() > MOST) {
-            throw new SerializationException("a schema refers to more than " + MOST + " others, or to itself");
+    /** The same as a parser takes them. JSON Schemas may use one name for different things. */
+    public static List<NamedSchema> named(SchemaText schema, RegistryClient registry) {
+        try {
+            return NamedSchema.collect(SchemaType.valueOf(schema.kind().name()), new Registered(schema, registry));
+        } catch (InvalidSchema e) {
+            throw new SerializationException("a schema has " + e.getMessage());
         }
-        for (SchemaReference reference : schema.references()) {
-            if (!sources.containsKey(reference.name())) {
-                SchemaText referred = registry.version(reference.subject(), reference.version())
-                        .schema();
-                collect(referred, registry, sources, depth + 1);
-                sources.put(reference.name(), referred.text());
-            }
+    }
+
+    private record Registered(SchemaText schema, RegistryClient registry) implements NamedSchema.Source {
+        @Override
+        public String text() {
+            return schema.text();
+        }
+
+        @Override
+        public Map<String, Registered> references() {
+            Map<String, Registered> targets = new LinkedHashMap<>();
+            schema.references()
+                    .forEach(reference -> targets.putIfAbsent(
+                            reference.name(),
+                            new Registered(
+                                    registry.version(reference.subject(), reference.version())
+                                            .schema(),
+                                    registry)));
+            return targets;
         }
     }
 }

@@ -4,7 +4,6 @@ import io.ottla.schemas.DataRules;
 import io.ottla.schemas.Fingerprint;
 import io.ottla.schemas.Incompatibility;
 import io.ottla.schemas.LruCache;
-import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.Reference;
 import io.ottla.schemas.SchemaLanguage;
@@ -13,7 +12,6 @@ import io.ottla.serdes.registry.RegisteredSchema;
 import io.ottla.serdes.registry.RegistryClient;
 import io.ottla.serdes.registry.SchemaDetails;
 import io.ottla.serdes.registry.SchemaText;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,9 +84,7 @@ public final class SerdeContext {
             throw new SerializationException("the schema is of type " + schema.kind() + ", not " + language.type()
                     + "; use that type's serializer");
         }
-        List<NamedSchema> references = new ArrayList<>();
-        SchemaSources.of(schema, registry).forEach((name, text) -> references.add(new NamedSchema(name, text)));
-        return language.parse(schema.text(), references, false);
+        return language.parse(schema.text(), SchemaSources.named(schema, registry), false);
     }
 
     /**

@@ -11,15 +11,12 @@ import io.ottla.schemas.avro.AvroLanguage;
 import io.ottla.schemas.avro.AvroParseCost;
 import io.ottla.schemas.json.JsonSchemaLanguage;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Parses schemas with their references and caches the results. Thread-safe. */
 public final class SchemaReader {
-    private static final int REFERENCES_LIMIT = 1_000;
-    private static final int REFERENCES_DEPTH_LIMIT = 100;
     private static final int CACHED = 500;
 
     private final LruCache<Key, ParsedSchema> cache =
@@ -43,8 +40,7 @@ public final class SchemaReader {
      * @throws Refused if something is missing
      */
     public List<NamedSchema> references(RegistryImage image, SchemaVersion schema) {
-        List<NamedSchema> references = new ArrayList<>();
-        collect(image, schema.subject().context(), schema.content(), references, new HashSet<>(), 0);
+        List<NamedSchema> references = references(image, schema.subject().context(), schema.content());
         SchemaMemory.requireParsable(SchemaMemory.parsed(schema.content().text(), references));
         return references;
     }
@@ -65,8 +61,7 @@ public final class SchemaReader {
     }
 
     ParsedSchema read(RegistryImage image, String context, SchemaContent content, boolean strict) {
-        List<NamedSchema> references = new ArrayList<>();
-        collect(image, context, content, references, new HashSet<>(), 0);
+        List<NamedSchema> references = references(image, context, content);
         Key key = new Key(content.type(), content.text(), references, strict);
         return cache.get(key, unused -> parse(content, references, strict));
     }
@@ -91,30 +86,33 @@ public final class SchemaReader {
         };
     }
 
-    /** What is referred to comes before what refers to it; each name once. */
-    private static void collect(
-            RegistryImage image,
-            String context,
-            SchemaContent content,
-            List<NamedSchema> found,
-            Set<String> names,
-            int depth) {
-        if (depth > REFERENCES_DEPTH_LIMIT) {
-            throw Refused.invalidSchema("references are nested deeper than " + REFERENCES_DEPTH_LIMIT + " levels");
+    private static List<NamedSchema> references(RegistryImage image, String context, SchemaContent content) {
+        try {
+            return NamedSchema.collect(content.type(), new Stored(image, context, content));
+        } catch (InvalidSchema e) {
+            throw Refused.invalidSchema(String.valueOf(e.getMessage()));
         }
-        for (Reference reference : content.references()) {
-            if (names.add(reference.name())) {
+    }
+
+    private record Stored(RegistryImage image, String context, SchemaContent content) implements NamedSchema.Source {
+        @Override
+        public String text() {
+            return content.text();
+        }
+
+        @Override
+        public Map<String, Stored> references() {
+            Map<String, Stored> targets = new LinkedHashMap<>();
+            for (Reference reference : content.references()) {
                 SchemaVersion target = target(image, context, reference);
                 if (target.content().type() != content.type()) {
                     throw Refused.invalidSchema("reference " + reference.name() + " is to a schema of type "
                             + target.content().type() + ", not " + content.type());
                 }
-                collect(image, target.subject().context(), target.content(), found, names, depth + 1);
-                found.add(new NamedSchema(reference.name(), target.content().text()));
-                if (found.size() > REFERENCES_LIMIT) {
-                    throw Refused.invalidSchema("more than " + REFERENCES_LIMIT + " references");
-                }
+                targets.putIfAbsent(
+                        reference.name(), new Stored(image, target.subject().context(), target.content()));
             }
+            return targets;
         }
     }
 

@@ -12,7 +12,8 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.LruCache;
-import io.ottla.schemas.json.ReferenceNames;
+import io.ottla.schemas.NamedSchema;
+import io.ottla.schemas.json.JsonSchemaLanguage;
 import io.ottla.serdes.SchemaSources;
 import io.ottla.serdes.registry.RegistryClient;
 import io.ottla.serdes.registry.SchemaText;
@@ -48,18 +49,18 @@ final class JsonSchemas {
      */
     void validate(SchemaText schema, RegistryClient registry, JsonNode data) {
         List<Error> errors = validators
-                .get(schema, unused -> validator(schema.text(), SchemaSources.of(schema, registry)))
+                .get(schema, unused -> validator(schema.text(), SchemaSources.named(schema, registry)))
                 .validate(data);
         if (!errors.isEmpty()) {
             throw new SerializationException("the data does not fit its JSON schema: " + errors);
         }
     }
 
-    private static Schema validator(String schema, Map<String, String> references) {
-        return SchemaRegistry.withDefaultDialect(
-                        SpecificationVersion.DRAFT_7,
-                        builder -> builder.schemas(address -> ReferenceNames.textAt(address, references)))
-                .getSchema(schema);
+    private static Schema validator(String schema, List<NamedSchema> references) {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                .getSchema(new JsonSchemaLanguage()
+                        .parse(schema, references, false)
+                        .linked());
     }
 
     private static JsonNode generate(Class<?> type, boolean nullables) {

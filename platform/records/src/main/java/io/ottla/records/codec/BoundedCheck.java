@@ -4,17 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
+import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
+import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressions;
+import io.ottla.schemas.InvalidSchema;
+import io.ottla.schemas.json.JsonSchema;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.regex.PatternSyntaxException;
 
 /** One check of a value against a JSON Schema, with a limit on its steps and on the errors that it keeps (safety rule X1). */
 final class BoundedCheck extends ExecutionContext {
     /** For the schemas that are checked here. The validator gives a pattern no context, so it finds its steps by the thread. */
-    static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
-            .regularExpressionFactory(BoundedCheck::compile)
+    private static final SchemaRegistryConfig CONFIG = SchemaRegistryConfig.builder()
+            .regularExpressionFactory(BoundedCheck::pattern)
+            .preloadSchema(false)
             .build();
 
     private static final int KEPT_ERRORS = 10;
@@ -28,13 +36,43 @@ final class BoundedCheck extends ExecutionContext {
         this.steps = steps;
     }
 
+    /** The validator of a {@link JsonSchema#linked linked} schema. Throws {@link InvalidSchema}. */
+    static Schema compile(JsonNode linked) {
+        try {
+            return SchemaRegistry.withDefaultDialect(
+                            SpecificationVersion.DRAFT_7,
+                            builder -> builder.schemaRegistryConfig(CONFIG)
+                                    .schemaLoader(loader ->
+                                            loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))
+                    .getSchema(linked);
+        } catch (RuntimeException e) {
+            throw new InvalidSchema(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Judges the proposals for one sample, which share the steps of one check. What cannot be checked does not fit. */
+    static BiPredicate<JsonNode, JsonNode> judge() {
+        Steps steps = new Steps(0);
+        return (linked, value) -> {
+            try {
+                return errors(compile(linked), value, steps).isEmpty();
+            } catch (UnfitData | InvalidSchema | SchemaException | PatternSyntaxException unchecked) {
+                return false;
+            }
+        };
+    }
+
     /**
      * The first errors of a value that has so many bytes.
      *
      * @throws UnfitData if the check takes too long or nests too deeply
      */
     static List<Error> errors(Schema schema, JsonNode value, int bytes) {
-        BoundedCheck check = new BoundedCheck(schema, new Steps(bytes));
+        return errors(schema, value, new Steps(bytes));
+    }
+
+    private static List<Error> errors(Schema schema, JsonNode value, Steps steps) {
+        BoundedCheck check = new BoundedCheck(schema, steps);
         STEPS.set(check.steps);
         try {
             schema.validate(check, value);
@@ -47,7 +85,7 @@ final class BoundedCheck extends ExecutionContext {
         }
     }
 
-    private static RegularExpression compile(String regex) {
+    private static RegularExpression pattern(String regex) {
         CountedPattern pattern = new CountedPattern(
                 RegularExpressions.replaceLongformCharacterProperties(RegularExpressions.replaceDollarAnchors(regex)));
         return text -> pattern.isIn(text, Objects.requireNonNull(STEPS.get(), "a pattern is matched within a check"));

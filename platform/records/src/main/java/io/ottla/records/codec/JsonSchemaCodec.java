@@ -3,18 +3,13 @@ package io.ottla.records.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
-import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
-import io.ottla.schemas.json.ReferenceNames;
+import io.ottla.schemas.json.JsonSchemaLanguage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
 public final class JsonSchemaCodec implements DataCodec {
@@ -28,19 +23,10 @@ public final class JsonSchemaCodec implements DataCodec {
      * @param references the texts of what the schema refers to, by the names it calls them; nothing else is looked for
      */
     public JsonSchemaCodec(String text, List<NamedSchema> references) {
-        Map<String, String> texts = references.stream().collect(Collectors.toMap(NamedSchema::name, NamedSchema::text));
-        try {
-            this.schema = SchemaRegistry.withDefaultDialect(
-                            SpecificationVersion.DRAFT_7,
-                            builder -> builder.schemas(address -> ReferenceNames.textAt(address, texts))
-                                    .schemaRegistryConfig(BoundedCheck.CONFIG))
-                    .getSchema(text);
-        } catch (RuntimeException e) {
-            throw new InvalidSchema(String.valueOf(e.getMessage()));
-        }
-        this.divides = Stream.concat(Stream.of(text), texts.values().stream())
-                .flatMap(one -> JsonData.parse(one.getBytes(StandardCharsets.UTF_8)).stream())
-                .anyMatch(document -> document.findValue("multipleOf") != null);
+        JsonNode linked =
+                new JsonSchemaLanguage().parse(text, references, false).linked();
+        this.schema = BoundedCheck.compile(linked);
+        this.divides = linked.findValue("multipleOf") != null;
         this.title = JsonData.parse(text.getBytes(StandardCharsets.UTF_8))
                 .map(node -> node.path("title").textValue());
     }

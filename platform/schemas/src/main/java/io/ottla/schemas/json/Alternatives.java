@@ -24,6 +24,7 @@ final class Alternatives {
     /** Keywords that mean something only together. */
     private static final List<Set<String>> GROUPS = List.of(
             Set.of("if", "then", "else"),
+            Set.of("unevaluatedProperties", "unevaluatedItems", Unevaluated.ORIGIN),
             Set.of("minimum", "exclusiveMinimum"),
             Set.of("maximum", "exclusiveMaximum"),
             Set.of("items", "prefixItems", "additionalItems"),
@@ -57,7 +58,7 @@ final class Alternatives {
     }
 
     private List<SchemaView> takenApart(SchemaView writer) {
-        List<SchemaView> result = List.of(writer.with(writer.without(TAKEN_APART)));
+        List<SchemaView> result = List.of(writer.with(Unevaluated.withOrigin(writer.without(TAKEN_APART), writer)));
         for (SchemaView part : writer.children("allOf")) {
             result = combined(result, of(part), part);
         }
@@ -95,8 +96,10 @@ final class Alternatives {
         if (demandsNothing(left)) {
             return right;
         }
-        ObjectNode both = left.without(Set.of());
-        right.node().properties().stream()
+        ObjectNode both = Unevaluated.withOrigin(left.without(Set.of()), left);
+        // What closes one part does not know the properties of the other.
+        ObjectNode added = Unevaluated.withOrigin(right.without(Set.of()), right);
+        added.properties().stream()
                 .filter(member -> !splitsAGroup(left, member.getKey()))
                 .forEach(member -> add(both, member.getKey(), member.getValue()));
         if (hasOneItemSchema(left) && hasOneItemSchema(right)) {

@@ -16,7 +16,6 @@ final class ArrayRules {
             comparison.report("UNIQUE_ITEMS_ADDED", path + "/uniqueItems", "demands what the writing schema did not");
         }
         compareContains(comparison, reader, writer, path);
-        Unevaluated.compare(comparison, reader, writer, "unevaluatedItems", path);
     }
 
     private static void compareItems(Comparison comparison, SchemaView reader, SchemaView writer, String path) {
@@ -31,14 +30,15 @@ final class ArrayRules {
         comparison.compare(rest(reader), rest(writer), path + "/items");
     }
 
-    private static List<SchemaView> first(SchemaView schema) {
+    /** The schemas of the items that have their own. */
+    static List<SchemaView> first(SchemaView schema) {
         return schema.has("prefixItems") || !schema.get("items").isArray()
                 ? schema.children("prefixItems")
                 : schema.children("items");
     }
 
     /** The schema of items behind those that have their own. */
-    private static SchemaView rest(SchemaView schema) {
+    static SchemaView rest(SchemaView schema) {
         if (schema.get("items").isArray()) {
             return schema.has("prefixItems") ? schema.with(BooleanNode.TRUE) : schema.child("additionalItems");
         }
@@ -52,14 +52,11 @@ final class ArrayRules {
         boolean kept = writer.has("contains")
                 && comparison.accepts(reader.child("contains"), writer.child("contains"))
                 && reader.get("minContains").equals(writer.get("minContains"))
-                && (!reader.has("maxContains") || sameContains(reader, writer));
+                && (!reader.has("maxContains")
+                        || (reader.get("maxContains").equals(writer.get("maxContains"))
+                                && comparison.areSame(reader.child("contains"), writer.child("contains"))));
         if (!kept) {
             comparison.report("CONTAINS_CHANGED", path + "/contains", "demands items that the writing schema did not");
         }
-    }
-
-    private static boolean sameContains(SchemaView reader, SchemaView writer) {
-        return reader.get("contains").equals(writer.get("contains"))
-                && reader.get("maxContains").equals(writer.get("maxContains"));
     }
 }

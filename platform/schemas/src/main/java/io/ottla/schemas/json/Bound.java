@@ -2,49 +2,29 @@ package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * A bound of a number.
- *
- * @param value the bound
- * @param exclusive whether the bound itself is out
- */
-record Bound(BigDecimal value, boolean exclusive) {
-
-    static Optional<Bound> lower(SchemaView schema) {
-        return of(schema, "minimum", "exclusiveMinimum", 1);
-    }
-
-    static Optional<Bound> upper(SchemaView schema) {
-        return of(schema, "maximum", "exclusiveMaximum", -1);
-    }
-
+/** A lower or upper bound of a number. An exclusive one is out itself. */
+record Bound(BigDecimal value, boolean exclusive, boolean lower) {
     /** In draft 4 exclusiveness is a boolean beside the bound, since draft 6 a bound of its own; the tighter one counts. */
-    private static Optional<Bound> of(SchemaView schema, String keyword, String exclusiveKeyword, int tighter) {
-        JsonNode limit = schema.get(keyword);
-        JsonNode exclusive = schema.get(exclusiveKeyword);
-        Optional<Bound> inclusiveBound = limit.isNumber()
-                ? Optional.of(new Bound(limit.decimalValue(), exclusive.isBoolean() && exclusive.booleanValue()))
-                : Optional.empty();
-        if (!exclusive.isNumber()) {
-            return inclusiveBound;
-        }
-        Bound exclusiveBound = new Bound(exclusive.decimalValue(), true);
-        return inclusiveBound
-                .filter(bound -> bound.value.compareTo(exclusiveBound.value) * tighter > 0)
-                .or(() -> Optional.of(exclusiveBound));
+    static Optional<Bound> of(SchemaView schema, boolean lower) {
+        JsonNode limit = schema.get(lower ? "minimum" : "maximum");
+        JsonNode exclusive = schema.get(lower ? "exclusiveMinimum" : "exclusiveMaximum");
+        return tightest(Stream.of(
+                        limit.isNumber() ? new Bound(limit.decimalValue(), exclusive.booleanValue(), lower) : null,
+                        exclusive.isNumber() ? new Bound(exclusive.decimalValue(), true, lower) : null)
+                .filter(Objects::nonNull));
     }
 
-    /** As lower bounds: whether this one lets less through. */
-    boolean isAbove(Bound other) {
-        int order = value.compareTo(other.value);
+    static Optional<Bound> tightest(Stream<Bound> bounds) {
+        return bounds.reduce((one, other) -> one.isTighter(other) ? one : other);
+    }
+
+    /** Whether this one lets less through. */
+    boolean isTighter(Bound other) {
+        int order = lower ? value.compareTo(other.value) : other.value.compareTo(value);
         return order > 0 || (order == 0 && exclusive && !other.exclusive);
-    }
-
-    /** As upper bounds: whether this one lets less through. */
-    boolean isBelow(Bound other) {
-        int order = value.compareTo(other.value);
-        return order < 0 || (order == 0 && exclusive && !other.exclusive);
     }
 }

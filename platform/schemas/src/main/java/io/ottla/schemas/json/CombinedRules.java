@@ -56,20 +56,12 @@ final class CombinedRules {
         if (!reader.has("if") || !(reader.has("then") || reader.has("else"))) {
             return;
         }
-        boolean same = reader.get("if").equals(writer.get("if"));
-        if (same) {
+        if (writer.has("if") && comparison.areSame(reader.child("if"), writer.child("if"))) {
             comparison.compare(reader.child("then"), writer.child("then"), path + "/then");
             comparison.compare(reader.child("else"), writer.child("else"), path + "/else");
-        } else if (!comparison.accepts(reader.child("then"), unconditional(writer))
-                || !comparison.accepts(reader.child("else"), unconditional(writer))) {
+        } else if (!comparison.accepts(reader.child("then"), writer)
+                || !comparison.accepts(reader.child("else"), writer)) {
             comparison.report("CONDITION_CHANGED", path + "/if", "makes demands that the writing schema did not make");
         }
-    }
-
-    private static SchemaView unconditional(SchemaView writer) {
-        if (!writer.node().isObject()) {
-            return writer;
-        }
-        return writer.with(writer.without(List.of("if", "then", "else")));
     }
 }

@@ -44,6 +44,15 @@ final class Comparison {
         return progress.anyBranch(reader.get(choice), branch -> accepts(reader.with(branch), writer));
     }
 
+    /** Counts a step at this depth; false if there have been too many. */
+    boolean spend(int depth) {
+        return progress.spend(1, depth);
+    }
+
+    boolean areSame(SchemaView reader, SchemaView writer) {
+        return progress.areSame(reader, writer);
+    }
+
     private boolean accepts(SchemaView reader, SchemaView writer, boolean leniently) {
         Comparison trial = new Comparison(progress, alternatives, leniently);
         trial.compare(reader, writer, "#");
@@ -53,7 +62,10 @@ final class Comparison {
     void compare(SchemaView referringReader, SchemaView referringWriter, String path) {
         SchemaView reader = progress.followed(referringReader);
         SchemaView writer = progress.followed(referringWriter);
-        if (!reader.acceptsEverything() && !writer.acceptsNothing() && progress.enter(reader, writer)) {
+        boolean isPlain = reader.acceptsEverything()
+                || writer.acceptsNothing()
+                || (!writer.has(Unevaluated.ORIGIN) && areSame(reader, writer));
+        if (!isPlain && progress.enter(reader, writer)) {
             compareFollowed(reader, writer, path);
             progress.leave(reader, writer);
         }
@@ -83,8 +95,9 @@ final class Comparison {
             }
         }
         int before = problems.size();
-        compareOwnKeywords(Unevaluated.spelledOut(reader), Unevaluated.spelledOut(writer), path);
+        compareOwnKeywords(Unevaluated.forReading(reader), Unevaluated.forWriting(writer), path);
         withdrawIfAPartFits(before, () -> reader.with(reader.without(Alternatives.TAKEN_APART)), writer);
+        Unevaluated.compare(this, reader, writer, path);
     }
 
     /**

@@ -1,9 +1,15 @@
 package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.schemas.JsonText;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -13,30 +19,26 @@ import java.util.function.Predicate;
  */
 final class ComparisonProgress {
     private static final int STEPS_LIMIT = 50_000;
+    private static final int LOOKS_LIMIT = 1_000_000;
     private static final int DEPTH_LIMIT = 400;
 
     private final Set<Pair> underWay = new HashSet<>();
     private final IdentityHashMap<JsonNode, SchemaView> targets = new IdentityHashMap<>();
     private final IdentityHashMap<JsonNode, Integer> lastBranches = new IdentityHashMap<>();
+    private final Set<Pair> same = new HashSet<>();
     private int steps;
+    private int looks;
     private boolean tooDeep;
 
-    private record Pair(JsonNode reader, JsonNode writer) {
-        @Override
-        @SuppressWarnings("ReferenceEquality") // Identity is what is asked for.
-        public boolean equals(Object other) {
-            return other instanceof Pair pair && pair.reader == reader && pair.writer == writer;
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(System.identityHashCode(reader), System.identityHashCode(writer));
+    private record Pair(Identity reader, Identity writer) {
+        Pair(SchemaView reader, SchemaView writer) {
+            this(new Identity(reader.node()), new Identity(writer.node()));
         }
     }
 
     /** Begins to compare the two; false if that is under way, or would cost too much. */
     boolean enter(SchemaView reader, SchemaView writer) {
-        return spend(1, underWay.size()) && underWay.add(new Pair(reader.node(), writer.node()));
+        return spend(1, underWay.size()) && underWay.add(new Pair(reader, writer));
     }
 
     /** Counts work at this depth; false if there has been too much. */
@@ -47,14 +49,47 @@ final class ComparisonProgress {
     }
 
     void leave(SchemaView reader, SchemaView writer) {
-        underWay.remove(new Pair(reader.node(), writer.node()));
+        underWay.remove(new Pair(reader, writer));
     }
 
     /** Follows references, and gives the same object for the same schema. */
     SchemaView followed(SchemaView schema) {
-        return SchemaView.REFERENCES.stream().anyMatch(schema::has)
-                ? targets.computeIfAbsent(schema.node(), node -> schema.followed())
-                : schema;
+        return schema.has("$ref") ? targets.computeIfAbsent(schema.node(), node -> schema.followed()) : schema;
+    }
+
+    /** Whether two schemas say the same, also in all that they refer to. False if there is no time left to tell. */
+    boolean areSame(SchemaView reader, SchemaView writer) {
+        Set<Pair> seen = new HashSet<>();
+        Deque<SchemaView> left = new ArrayDeque<>(List.of(reader));
+        Deque<SchemaView> right = new ArrayDeque<>(List.of(writer));
+        while (!left.isEmpty()) {
+            SchemaView one = followed(left.remove());
+            SchemaView other = followed(right.remove());
+            Pair pair = new Pair(one, other);
+            if (!same.contains(pair)
+                    && seen.add(pair)
+                    && (looks > LOOKS_LIMIT || !outline(one, left).equals(outline(other, right)))) {
+                return false;
+            }
+        }
+        same.addAll(seen);
+        return true;
+    }
+
+    /** A schema's assertions, in which the schemas within it are numbers. Those are added to the queue. */
+    private JsonNode outline(SchemaView schema, Deque<SchemaView> queue) {
+        ObjectNode outline = JsonText.object().put("", schema.acceptsNothing());
+        schema.node()
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .filter(Keywords::asserts)
+                .sorted()
+                .forEach(name -> outline.set(name, Keywords.mapped(name, schema.get(name), "", (inner, at) -> {
+                    looks++;
+                    queue.add(schema.with(inner));
+                    return IntNode.valueOf(queue.size());
+                })));
+        return outline;
     }
 
     /** Whether a branch of a choice passes. Two versions mostly keep their order, so the search begins where the last one ended. */

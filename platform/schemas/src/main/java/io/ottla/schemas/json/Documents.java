@@ -2,157 +2,234 @@ package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
 import io.ottla.schemas.InvalidSchema;
+import io.ottla.schemas.JsonText;
+import io.ottla.schemas.NamedSchema;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Every document that a schema can reach: itself, its references, and what has an {@code $id} inside of them. Nothing is ever
- * fetched. Filled while a schema is read, immutable afterwards.
+ * Says what each reference of a schema means. It may lead into the schema, into one of its references, or to an {@code $id} in
+ * those. Nothing is ever fetched or read from a file. One thread.
  */
 final class Documents {
-    private static final String META_SCHEMAS = "json-schema.org/";
+    /** Stands for the draft of a schema that names none. It has the keywords of all. */
+    static final int ANY_DRAFT = Integer.MAX_VALUE;
 
-    private final Map<String, Resource> byUri = new HashMap<>();
+    private static final Pattern DRAFT = Pattern.compile("json-schema\\.org/draft[-/](0[3467]|2019|2020)");
 
-    /** Where each object stands. It keeps that meaning when a comparison merges it with parts of other documents. */
+    /** The references in their order, then the schema. */
+    private final List<Document> documents = new ArrayList<>();
+
     private final IdentityHashMap<JsonNode, Resource> homes = new IdentityHashMap<>();
 
-    /**
-     * What a {@code $ref} is relative to.
-     *
-     * @param root the schema with the {@code $id}, or a whole document
-     * @param base its absolute identifier, empty if it has none
-     */
-    record Resource(JsonNode root, String base) {}
+    private record Document(String name, JsonNode root, Map<String, JsonNode> byId) {}
 
-    /** Adds a document under the name by which others refer to it, and under every identifier in it. */
-    Resource add(String name, JsonNode document) {
-        Resource resource = new Resource(
-                document, ownId(document).map(id -> resolved(name, id)).orElse(name));
-        byUri.putIfAbsent(name, resource);
-        byUri.putIfAbsent(resource.base(), resource);
-        addHomes(document, resource);
-        addIdentified(document, resource);
-        return resource;
-    }
+    /** A whole document, or a schema with an {@code $id}: what a {@code $ref} is relative to. */
+    static final class Resource {
+        final JsonNode root;
+        final int draft;
 
-    private void addHomes(JsonNode node, Resource home) {
-        if (node.isObject()) {
-            homes.put(node, home);
+        /** The schemas that a {@code $dynamicRef} finds by name. A {@code $recursiveAnchor} has the empty name. */
+        final Map<String, JsonNode> dynamicAnchors = new HashMap<>();
+
+        private final Map<String, JsonNode> anchors = new HashMap<>();
+        private final Map<String, Optional<JsonNode>> found = new HashMap<>();
+        private final String base;
+        private final int position;
+        private final @Nullable Resource outer;
+
+        private Resource(JsonNode root, String base, int position, int inherited, @Nullable Resource outer) {
+            Matcher named = DRAFT.matcher(root.path("$schema").asText());
+            this.draft = named.find() ? Math.max(4, Integer.parseInt(named.group(1))) : inherited;
+            this.root = root;
+            this.base = base;
+            this.position = position;
+            this.outer = outer;
         }
-        node.forEach(inner -> addHomes(inner, enter(inner, home)));
     }
 
-    private void addIdentified(JsonNode schema, Resource within) {
-        Keywords.eachSubschema(schema, "", (inner, path) -> {
-            Resource resource = enter(inner, within);
-            byUri.putIfAbsent(resource.base(), resource);
-            addIdentified(inner, resource);
-        });
+    /** Reads the references, which are in the order of {@link NamedSchema#collect}. */
+    Documents(JsonNode schema, List<NamedSchema> references) {
+        IdentityHashMap<NamedSchema, Document> read = new IdentityHashMap<>();
+        for (NamedSchema reference : references) {
+            documents.add(read.computeIfAbsent(reference, one -> read(one.name(), JsonText.parse(one.text()))));
+        }
+        documents.add(read("", schema));
     }
 
-    /** What references inside of a schema are relative to. */
-    Resource enter(JsonNode schema, Resource within) {
-        Resource home = homes.get(schema);
-        return home != null
-                ? home
-                : ownId(schema)
-                        .map(id -> new Resource(schema, resolved(within.base(), id)))
-                        .orElse(within);
+    private Document read(String name, JsonNode root) {
+        Document document = new Document(name, root, new HashMap<>());
+        String base = resolved(name, address(id(root)));
+        index(root, new Resource(root, base, documents.size(), ANY_DRAFT, null), document);
+        return document;
     }
 
-    /**
-     * What a reference means.
-     *
-     * @throws InvalidSchema if nothing is there
-     */
-    SchemaView resolve(String reference, Resource from) {
-        int hash = reference.indexOf('#');
-        String uri = hash < 0 ? reference : reference.substring(0, hash);
-        String fragment = hash < 0 ? "" : reference.substring(hash + 1);
-        Resource target = uri.isEmpty() ? from : find(uri, reference, from);
-        return within(target, fragment)
-                .orElseThrow(() -> new InvalidSchema("reference \"" + reference + "\" leads nowhere"));
+    private void index(JsonNode schema, Resource around, Document document) {
+        String id = id(schema);
+        Resource home = around;
+        if (!address(id).isEmpty()) {
+            String base = homes.containsKey(around.root) ? resolved(around.base, address(id)) : around.base;
+            // An id such as "own.json#name" is only an anchor.
+            if (!base.equals(around.base)
+                    || (homes.containsKey(around.root) && fragment(id).isEmpty())) {
+                home = new Resource(schema, base, around.position, around.draft, around);
+            }
+            document.byId().putIfAbsent(base, home.root);
+        }
+        homes.put(schema, home);
+        for (String anchor : List.of(fragment(id), text(schema, "$anchor"), text(schema, "$dynamicAnchor"))) {
+            home.anchors.putIfAbsent(anchor, schema);
+        }
+        if (!text(schema, "$dynamicAnchor").isEmpty()
+                || schema.path("$recursiveAnchor").booleanValue()) {
+            home.dynamicAnchors.putIfAbsent(text(schema, "$dynamicAnchor"), schema);
+        }
+        Resource inside = home;
+        Keywords.eachSubschema(schema, inner -> index(inner, inside, document));
     }
 
-    private Resource find(String uri, String reference, Resource from) {
-        for (String name : new String[] {reference, uri, resolved(from.base(), uri)}) {
-            Resource found = byUri.get(name);
-            if (found != null) {
-                return found;
+    /** Where a schema stands. It is an object, and part of a document or the result of {@link #resolve}. */
+    Resource home(JsonNode schema) {
+        return Objects.requireNonNull(homes.get(schema));
+    }
+
+    /** Whether a reference is to a schema of schemas, which is known without being among the references. */
+    static boolean isMetaSchema(String reference) {
+        return address(reference).contains("json-schema.org/");
+    }
+
+    static InvalidSchema missing(String reference) {
+        String fault =
+                address(reference).isEmpty() ? "leads nowhere" : "is neither in the schema nor among its references";
+        return new InvalidSchema("reference \"" + reference + "\" " + fault);
+    }
+
+    /** Fails for the first reference in a schema that leads nowhere. */
+    void requireTargets(JsonNode schema) {
+        for (String keyword : Keywords.REFERENCES) {
+            String reference = schema.path(keyword).textValue();
+            if (reference != null && resolve(reference, schema).isEmpty() && !isMetaSchema(reference)) {
+                throw missing(reference);
             }
         }
-        if (uri.contains(META_SCHEMAS)) {
-            // Whoever refers to the schema of schemas means "any schema"; that is never compared in detail.
-            return new Resource(BooleanNode.TRUE, uri);
-        }
-        throw new InvalidSchema("reference \"" + reference + "\" is neither in the schema nor among its references");
+        Keywords.eachSubschema(schema, this::requireTargets);
     }
 
-    private Optional<SchemaView> within(Resource resource, String fragment) {
-        if (fragment.isEmpty() || resource.root().isBoolean()) {
-            return Optional.of(new SchemaView(resource.root(), resource, this));
-        }
-        if (!fragment.startsWith("/")) {
-            return anchored(resource.root(), resource, fragment);
-        }
-        JsonNode node = resource.root();
-        Resource inside = resource;
-        for (JsonPointer at = pointer(fragment); !at.matches(); at = at.tail()) {
+    /** What a reference in a schema means; empty if nothing is there. */
+    Optional<JsonNode> resolve(String reference, JsonNode schema) {
+        Resource from = home(schema);
+        Resource outer = from.outer;
+        // Until draft 7, a $ref makes the $id beside it void. Some authors rely on that id nevertheless.
+        boolean isVoid = from.draft <= 7 && from.root.equals(schema);
+        return (isVoid && outer != null ? resolve(reference, outer) : Optional.<JsonNode>empty())
+                .or(() -> resolve(reference, from));
+    }
+
+    private Optional<JsonNode> resolve(String reference, Resource from) {
+        Optional<JsonNode> root = address(reference).isEmpty()
+                ? Optional.of(from.root)
+                : from.found.computeIfAbsent(reference, unused -> find(reference, from));
+        String fragment = fragment(reference);
+        return root.map(node -> fragment.isEmpty() || node.isBoolean()
+                        ? node
+                        : fragment.startsWith("/")
+                                ? at(node, fragment)
+                                : home(node).anchors.get(fragment))
+                .filter(node -> node.isObject() || node.isBoolean());
+    }
+
+    /** By an id in the same document, by a reference's name, by an id elsewhere, or by a name that means the same address. */
+    private Optional<JsonNode> find(String reference, Resource from) {
+        String address = address(reference);
+        String absolute = resolved(from.base, address);
+        return Optional.ofNullable(documents.get(from.position).byId().get(absolute))
+                .or(() -> named(from, name -> name.equals(reference) || name.equals(address)))
+                .or(() -> named(from, absolute::equals))
+                .or(() -> visible(from)
+                        .map(document -> document.byId()
+                                .getOrDefault(absolute, document.byId().get(address)))
+                        .filter(Objects::nonNull)
+                        .findFirst())
+                .or(() -> named(from, name -> resolved(from.base, address(name)).equals(absolute)))
+                .or(() -> named(from, name -> absolute.endsWith("/" + name) && !isMetaSchema(reference)));
+    }
+
+    private Optional<JsonNode> named(Resource from, Predicate<String> wanted) {
+        return visible(from)
+                .filter(document -> wanted.test(document.name()))
+                .map(Document::root)
+                .findFirst();
+    }
+
+    /** Two documents may use one name for different things. Each means the nearest before it. */
+    private Stream<Document> visible(Resource from) {
+        return IntStream.rangeClosed(1, documents.size())
+                .mapToObj(back -> documents.get(Math.floorMod(from.position - back, documents.size())));
+    }
+
+    /** A pointer may lead through keywords that no draft has, such as OpenAPI's {@code components}. */
+    private JsonNode at(JsonNode root, String pointer) {
+        JsonNode node = root;
+        Resource inside = home(root);
+        for (JsonPointer at = JsonPointer.compile(pointer); !at.matches(); at = at.tail()) {
             node = node.isArray() ? node.path(at.getMatchingIndex()) : node.path(at.getMatchingProperty());
-            inside = enter(node, inside);
+            inside = node.isObject() ? homes.getOrDefault(node, inside) : inside;
         }
-        return node.isObject() || node.isBoolean() ? Optional.of(new SchemaView(node, inside, this)) : Optional.empty();
+        if (node.isObject() && !homes.containsKey(node)) {
+            index(node, inside, documents.get(inside.position));
+        }
+        return node;
     }
 
-    private static JsonPointer pointer(String fragment) {
+    /** Draft 4 calls it {@code id}. */
+    private static String id(JsonNode schema) {
+        return text(schema, schema.has("$id") ? "$id" : "id");
+    }
+
+    private static String text(JsonNode schema, String keyword) {
+        return Objects.toString(schema.path(keyword).textValue(), "");
+    }
+
+    private static String address(String reference) {
+        return reference.split("#", 2)[0];
+    }
+
+    /** What follows the {@code #}, without its escapes. */
+    static String fragment(String reference) {
+        String fragment = reference.substring(
+                Math.min(reference.length(), address(reference).length() + 1));
         try {
-            return JsonPointer.compile(URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidSchema("reference \"#" + fragment + "\" is not a JSON pointer");
+            return URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notEscaped) {
+            return fragment;
         }
     }
 
-    private Optional<SchemaView> anchored(JsonNode schema, Resource resource, String anchor) {
-        boolean named = anchor.equals(schema.path("$anchor").textValue())
-                || anchor.equals(schema.path("$dynamicAnchor").textValue())
-                || ("#" + anchor).equals(schema.path("$id").textValue())
-                || ("#" + anchor).equals(schema.path("id").textValue());
-        if (named) {
-            return Optional.of(new SchemaView(schema, resource, this));
-        }
-        SchemaView[] found = new SchemaView[1];
-        Keywords.eachSubschema(schema, "", (inner, path) -> {
-            if (found[0] == null && enter(inner, resource).base().equals(resource.base())) {
-                anchored(inner, resource, anchor).ifPresent(view -> found[0] = view);
-            }
-        });
-        return Optional.ofNullable(found[0]);
-    }
-
-    /** An identifier of its own; one that is only a fragment is an anchor. */
-    private static Optional<String> ownId(JsonNode schema) {
-        String id = schema.path("$id").isTextual()
-                ? schema.path("$id").textValue()
-                : schema.path("id").textValue();
-        if (id == null || id.isEmpty() || id.startsWith("#")) {
-            return Optional.empty();
-        }
-        return Optional.of(id.endsWith("#") ? id.substring(0, id.length() - 1) : id);
-    }
-
-    private static String resolved(String base, String uri) {
+    private static String resolved(String base, String address) {
         try {
-            return base.isEmpty() ? uri : URI.create(base).resolve(uri).toString();
-        } catch (IllegalArgumentException notAUri) {
-            return uri;
+            URI from = URI.create(base);
+            URI root = from.getAuthority() != null && from.getPath().isEmpty() ? from.resolve("/") : from;
+            // Java drops the empty host of file:/// only from some results.
+            return address.isEmpty()
+                    ? base
+                    : root.resolve(address).normalize().toString().replace(":///", ":/");
+        } catch (IllegalArgumentException notAnAddress) {
+            return address.isEmpty() ? base : address;
         }
     }
 }

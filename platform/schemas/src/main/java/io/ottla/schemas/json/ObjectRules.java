@@ -16,9 +16,6 @@ final class ObjectRules {
         compareDependencies(comparison, reader, writer, path);
         Limits.compareLeast(comparison, reader, writer, "minProperties", path);
         Limits.compareMost(comparison, reader, writer, "maxProperties", path);
-        if (!comparison.isLenient()) {
-            Unevaluated.compare(comparison, reader, writer, "unevaluatedProperties", path);
-        }
         if (reader.has("propertyNames")) {
             comparison.compare(reader.child("propertyNames"), writer.child("propertyNames"), path + "/propertyNames");
         }
@@ -59,14 +56,18 @@ final class ObjectRules {
                         "is new, but the writing schema allowed other values under this name;"
                                 + " compatibilityPolicy LENIENT accepts optional properties in open objects");
             } else if (removed && read.acceptsNothing() && !written.acceptsNothing()) {
-                comparison.report(
-                        "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL",
-                        place,
-                        "is gone, and the reading schema allows no others");
+                reportRemoved(comparison, place);
             } else {
                 comparison.compare(read, written, place);
             }
         });
+    }
+
+    static void reportRemoved(Comparison comparison, String place) {
+        comparison.report(
+                "PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL",
+                place,
+                "is gone, and the reading schema allows no others");
     }
 
     /** Properties that neither schema names. */

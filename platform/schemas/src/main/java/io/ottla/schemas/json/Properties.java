@@ -4,24 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.ottla.text.RegexSize;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds the schema that applies to a property name. */
 final class Properties {
     private Properties() {}
 
-    /** Its own, else that of a pattern, else that of all others. */
+    /** Its own with those of all patterns that match, else that of all others. */
     static SchemaView of(SchemaView schema, String name) {
-        JsonNode own = schema.get("properties").get(name);
-        if (own != null) {
-            return schema.with(own);
-        }
-        return schema.get("patternProperties").properties().stream()
+        List<JsonNode> named = named(schema, name);
+        return named.isEmpty() ? schema.child("additionalProperties") : schema.combining("allOf", named);
+    }
+
+    static List<JsonNode> named(SchemaView schema, String name) {
+        Stream<JsonNode> matching = schema.get("patternProperties")
+                .propertyStream()
                 .filter(pattern -> matches(pattern.getKey(), name))
-                .map(Map.Entry::getValue)
-                .map(schema::with)
-                .findFirst()
-                .orElseGet(() -> schema.child("additionalProperties"));
+                .map(Map.Entry::getValue);
+        return Stream.concat(Stream.ofNullable(schema.get("properties").get(name)), matching)
+                .toList();
     }
 
     /** The same for all names that match a pattern. */
@@ -31,7 +34,7 @@ final class Properties {
     }
 
     /** In time linear to the name. What that engine cannot read, such as a look behind, is taken not to match. */
-    private static boolean matches(String pattern, String name) {
+    static boolean matches(String pattern, String name) {
         try {
             return RegexSize.fault(pattern).isEmpty()
                     && Pattern.compile(pattern).matcher(name).find();

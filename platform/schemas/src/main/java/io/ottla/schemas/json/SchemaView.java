@@ -1,37 +1,30 @@
 package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.schemas.JsonText;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A schema with the base for resolving its references.
+ * A schema in the document of the {@link Linker}.
  *
  * @param node an object or a boolean
- * @param resource where it stands
- * @param documents what can be reached from it
+ * @param targets what its references lead to
  * @param parts the schemas that were merged into it, all of which hold; empty if it is as its author wrote it
  */
-record SchemaView(JsonNode node, Documents.Resource resource, Documents documents, List<SchemaView> parts) {
-    /** The keywords that stand for a schema elsewhere. */
-    static final List<String> REFERENCES = List.of("$ref", "$dynamicRef", "$recursiveRef");
-
+record SchemaView(JsonNode node, JsonNode targets, List<SchemaView> parts) {
     private static final int LONGEST_CHAIN = 100;
 
-    SchemaView(JsonNode node, Documents.Resource resource, Documents documents) {
-        this(node, resource, documents, List.of());
+    static SchemaView root(JsonNode linked) {
+        return new SchemaView(linked.at("/definitions/0"), linked.path("definitions"), List.of());
     }
 
     SchemaView madeOf(Stream<SchemaView> merged) {
-        return new SchemaView(node, resource, documents, merged.toList());
+        return new SchemaView(node, targets, merged.toList());
     }
 
     /** A schema with this keyword alone. */
@@ -39,9 +32,17 @@ record SchemaView(JsonNode node, Documents.Resource resource, Documents document
         return with(JsonText.object().set(keyword, get(keyword)));
     }
 
-    /** The same place with another schema, such as a part of this one. */
+    /** Another schema of the same document; one that accepts everything if the node is missing. */
     SchemaView with(JsonNode other) {
-        return new SchemaView(other, documents.enter(other, resource), documents);
+        return new SchemaView(other.isMissingNode() ? BooleanNode.TRUE : other, targets, List.of());
+    }
+
+    /** A schema that combines these by {@code allOf} or {@code anyOf}. */
+    SchemaView combining(String keyword, List<JsonNode> schemas) {
+        return with(
+                schemas.size() == 1
+                        ? schemas.get(0)
+                        : JsonText.object().set(keyword, JsonText.array().addAll(schemas)));
     }
 
     boolean has(String keyword) {
@@ -54,14 +55,19 @@ record SchemaView(JsonNode node, Documents.Resource resource, Documents document
 
     /** The schema under a keyword; one that accepts everything if the keyword is missing. */
     SchemaView child(String keyword) {
-        JsonNode child = node.get(keyword);
-        return with(child == null ? BooleanNode.TRUE : child);
+        return with(get(keyword));
     }
 
     List<SchemaView> children(String keyword) {
-        List<SchemaView> result = new ArrayList<>();
-        get(keyword).forEach(child -> result.add(with(child)));
-        return result;
+        return get(keyword).valueStream().map(this::with).toList();
+    }
+
+    /** The only values that it allows, if it lists them. */
+    Optional<List<JsonNode>> values() {
+        return has("const")
+                ? Optional.of(List.of(get("const")))
+                : Optional.ofNullable(node.get("enum"))
+                        .map(values -> values.valueStream().toList());
     }
 
     boolean acceptsNothing() {
@@ -69,56 +75,43 @@ record SchemaView(JsonNode node, Documents.Resource resource, Documents document
     }
 
     boolean acceptsEverything() {
-        return node.isBoolean() ? node.booleanValue() : node.isEmpty();
-    }
-
-    /** Follows references. What stands beside a reference counts too, as in drafts from 2019-09. */
-    SchemaView followed() {
-        SchemaView view = this;
-        for (int step = 0; step < LONGEST_CHAIN; step++) {
-            Optional<String> keyword = view.referenceKeyword();
-            if (keyword.isEmpty()) {
-                return view;
-            }
-            String reference = view.get(keyword.get()).textValue();
-            if (view.hasAssertions()) {
-                return view.conjunction(keyword.get(), reference);
-            }
-            view = documents.resolve(reference, view.resource);
-        }
-        return with(BooleanNode.TRUE);
-    }
-
-    private Optional<String> referenceKeyword() {
-        return REFERENCES.stream().filter(keyword -> get(keyword).isTextual()).findFirst();
+        return !acceptsNothing() && !hasAssertions() && !has("$ref");
     }
 
     boolean hasAssertions() {
-        for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
-            if (Assertions.KEYWORDS.contains(names.next())) {
-                return true;
+        return node.propertyStream().anyMatch(member -> Keywords.asserts(member.getKey()));
+    }
+
+    /** What its {@code $ref} leads to. The schema of schemas counts as any value. */
+    SchemaView target() {
+        String reference = get("$ref").asText();
+        JsonSchema.requireBuiltIn(reference);
+        return with(
+                reference.startsWith(Linker.TARGET)
+                        ? targets.path(Integer.parseInt(reference.substring(Linker.TARGET.length())))
+                        : BooleanNode.TRUE);
+    }
+
+    /** Follows references. One with assertions beside it becomes a part of {@code allOf}. */
+    SchemaView followed() {
+        SchemaView view = this;
+        for (int step = 0; view.has("$ref"); step++) {
+            if (view.hasAssertions()) {
+                ObjectNode both = view.without(List.of("$ref"));
+                both.putArray("allOf")
+                        .addAll(view.get("allOf").valueStream().toList())
+                        .add(view.only("$ref").node());
+                return with(both);
             }
+            view = step < LONGEST_CHAIN ? view.target() : with(BooleanNode.TRUE);
         }
-        return false;
+        return view;
     }
 
     /** The members but for these, as a new object; what is in them stays the same, also in identity. */
     ObjectNode without(Collection<String> keywords) {
         ObjectNode rest = JsonText.object();
-        node.properties().forEach(member -> {
-            if (!keywords.contains(member.getKey())) {
-                rest.set(member.getKey(), member.getValue());
-            }
-        });
-        return rest;
-    }
-
-    private SchemaView conjunction(String keyword, String reference) {
-        ObjectNode both = without(List.of(keyword));
-        ArrayNode all = JsonText.array();
-        get("allOf").forEach(all::add);
-        all.addObject().put(keyword, reference);
-        both.set("allOf", all);
-        return with(both);
+        node.forEachEntry(rest::set);
+        return rest.remove(keywords);
     }
 }

@@ -1,9 +1,12 @@
 package io.ottla.schemas.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeType;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The types of JSON that a schema lets through.
@@ -11,26 +14,31 @@ import java.util.TreeSet;
  * @param names of JSON Schema; {@code integer} is there whenever {@code number} is
  */
 record Types(Set<String> names) {
-    private static final Set<String> ALL = Set.of("array", "boolean", "integer", "null", "number", "object", "string");
+    static final List<String> ALL = List.of("array", "boolean", "integer", "null", "number", "object", "string");
 
     static Types of(SchemaView schema) {
-        JsonNode type = schema.get("type");
-        Set<String> names = new TreeSet<>();
-        if (type.isTextual()) {
-            names.add(type.textValue());
-        } else if (type.isArray()) {
-            type.forEach(name -> names.add(name.asText()));
-        } else if (schema.has("const")) {
-            names.add(nameOf(schema.get("const")));
-        } else if (schema.has("enum")) {
-            schema.get("enum").forEach(value -> names.add(nameOf(value)));
-        } else {
-            names.addAll(ALL);
-        }
+        return schema.has("type")
+                ? named(schema.get("type"))
+                : of(schema.values()
+                        .map(values -> values.stream().map(Types::nameOf))
+                        .orElseGet(ALL::stream));
+    }
+
+    /** Those in the value of a {@code type}. */
+    static Types named(JsonNode type) {
+        return of((type.isArray() ? type.valueStream() : Stream.of(type)).map(JsonNode::asText));
+    }
+
+    private static Types of(Stream<String> named) {
+        Set<String> names = named.collect(Collectors.toCollection(TreeSet::new));
         if (names.contains("number")) {
             names.add("integer");
         }
         return new Types(names);
+    }
+
+    static boolean isWhole(JsonNode value) {
+        return value.isNumber() && value.decimalValue().stripTrailingZeros().scale() <= 0;
     }
 
     boolean includes(Types others) {
@@ -41,25 +49,12 @@ record Types(Set<String> names) {
         return names.contains(name);
     }
 
-    boolean includeNumbers() {
-        return names.contains("number") || names.contains("integer");
-    }
-
     private static String nameOf(JsonNode value) {
-        JsonNodeType type = value.getNodeType();
-        return switch (type) {
-            case ARRAY -> "array";
-            case BOOLEAN -> "boolean";
-            case NULL -> "null";
-            case NUMBER -> value.decimalValue().stripTrailingZeros().scale() <= 0 ? "integer" : "number";
-            case OBJECT -> "object";
-            case STRING -> "string";
-            case BINARY, MISSING, POJO -> throw new IllegalStateException("not a value of JSON: " + type);
-        };
+        return isWhole(value) ? "integer" : value.getNodeType().name().toLowerCase(Locale.ROOT);
     }
 
     @Override
     public String toString() {
-        return names.equals(ALL) ? "everything" : String.join(", ", names);
+        return names.containsAll(ALL) ? "everything" : String.join(", ", names);
     }
 }

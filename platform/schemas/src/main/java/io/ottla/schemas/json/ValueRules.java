@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Compatibility rules for single values: its enumeration, the bounds of numbers, the length and pattern of strings. */
 final class ValueRules {
@@ -13,9 +14,9 @@ final class ValueRules {
 
     static void compare(Comparison comparison, SchemaView reader, SchemaView writer, Types written, String path) {
         compareValues(comparison, reader, writer, path);
-        if (written.includeNumbers()) {
-            compareLower(comparison, Bound.lower(reader), Bound.lower(writer), path);
-            compareUpper(comparison, Bound.upper(reader), Bound.upper(writer), path);
+        if (written.include("integer")) {
+            compareBounds(comparison, reader, writer, true, path);
+            compareBounds(comparison, reader, writer, false, path);
             compareMultiples(comparison, reader, writer, path);
         }
         if (written.include("string")) {
@@ -47,15 +48,8 @@ final class ValueRules {
     }
 
     private static Optional<Set<String>> values(SchemaView schema) {
-        Set<String> values = new HashSet<>();
-        if (schema.has("const")) {
-            values.add(text(schema.get("const")));
-        } else if (schema.has("enum")) {
-            schema.get("enum").forEach(value -> values.add(text(value)));
-        } else {
-            return Optional.empty();
-        }
-        return Optional.of(values);
+        return schema.values()
+                .map(values -> values.stream().map(ValueRules::text).collect(Collectors.toSet()));
     }
 
     /** Numbers are equal by their value, whatever their digits. */
@@ -65,27 +59,19 @@ final class ValueRules {
                 : JsonText.compact(JsonText.sorted(value));
     }
 
-    private static void compareLower(
-            Comparison comparison, Optional<Bound> reader, Optional<Bound> writer, String path) {
-        if (reader.isEmpty()) {
-            return;
-        }
-        if (writer.isEmpty()) {
-            comparison.report("MINIMUM_ADDED", path + "/minimum", "is a bound that the writing schema did not have");
-        } else if (reader.get().isAbove(writer.get())) {
-            comparison.report("MINIMUM_INCREASED", path + "/minimum", "is above the bound of the writing schema");
-        }
-    }
-
-    private static void compareUpper(
-            Comparison comparison, Optional<Bound> reader, Optional<Bound> writer, String path) {
-        if (reader.isEmpty()) {
-            return;
-        }
-        if (writer.isEmpty()) {
-            comparison.report("MAXIMUM_ADDED", path + "/maximum", "is a bound that the writing schema did not have");
-        } else if (reader.get().isBelow(writer.get())) {
-            comparison.report("MAXIMUM_DECREASED", path + "/maximum", "is below the bound of the writing schema");
+    private static void compareBounds(
+            Comparison comparison, SchemaView reader, SchemaView writer, boolean lower, String path) {
+        Optional<Bound> demanded = Bound.of(reader, lower);
+        Optional<Bound> written = Bound.of(writer, lower);
+        String kind = lower ? "MINIMUM" : "MAXIMUM";
+        String place = path + (lower ? "/minimum" : "/maximum");
+        if (demanded.isPresent() && written.isEmpty()) {
+            comparison.report(kind + "_ADDED", place, "is a bound that the writing schema did not have");
+        } else if (demanded.isPresent() && demanded.get().isTighter(written.orElseThrow())) {
+            comparison.report(
+                    kind + (lower ? "_INCREASED" : "_DECREASED"),
+                    place,
+                    "is " + (lower ? "above" : "below") + " the bound of the writing schema");
         }
     }
 

@@ -21,6 +21,18 @@ class JsonLeniencyTest {
         {"unevaluatedProperties":false} | {"properties":{"a":{"type":"string"}},"unevaluatedProperties":false} | true | true
         {"properties":{"a":{}},"unevaluatedProperties":false} | {"unevaluatedProperties":false} | false | true
         {"prefixItems":[{"type":"string"}],"unevaluatedItems":{"type":"null"}} | {"unevaluatedItems":{"type":"null"}} | false | false
+        {"allOf":[{"properties":{"a":{},"b":{}}}],"unevaluatedProperties":false} | {"allOf":[{"properties":{"a":{}}}],"unevaluatedProperties":false} | false | true
+        {"allOf":[{"properties":{"a":{}}},{"properties":{"b":{}}}],"unevaluatedProperties":false} | {"allOf":[{"properties":{"a":{}}}],"unevaluatedProperties":false} | false | true
+        {"allOf":[{"properties":{"a":{}}}],"unevaluatedProperties":false} | {"allOf":[{"properties":{"a":{},"b":{"type":"string"}}}],"unevaluatedProperties":false} | true | true
+        {"allOf":[{"properties":{"a":{}}}],"unevaluatedProperties":false} | {"properties":{"a":{}},"additionalProperties":false} | true | true
+        {"properties":{"a":{}},"additionalProperties":false} | {"allOf":[{"properties":{"a":{}}}],"unevaluatedProperties":false} | true | true
+        {"oneOf":[{"properties":{"k":{"const":1}}},{"properties":{"k":{"const":2},"b":{}}}],"unevaluatedProperties":false} | {"oneOf":[{"properties":{"k":{"const":1},"b":{"type":"null"}}},{"properties":{"k":{"const":2},"b":{}}}],"unevaluatedProperties":false} | true | true
+        {"if":{"required":["a"]},"then":{"properties":{"a":{}}},"unevaluatedProperties":false} | {"properties":{"b":{"type":"null"}},"if":{"required":["a"]},"then":{"properties":{"a":{}}},"unevaluatedProperties":false} | true | true
+        {"allOf":[{"prefixItems":[{},{}]}],"unevaluatedItems":false} | {"allOf":[{"prefixItems":[{}]}],"unevaluatedItems":false} | false | false
+        {"allOf":[{"prefixItems":[{}]}],"unevaluatedItems":false} | {"allOf":[{"prefixItems":[{},{"type":"null"}]}],"unevaluatedItems":false} | true | true
+        {"$schema":"http://json-schema.org/draft-07/schema#","items":{"$ref":"#/definitions/s","maxLength":1},"definitions":{"s":{}}} | {"items":{"maxLength":1}} | false | false
+        {"if":{"$ref":"#/$defs/c"},"then":false,"$defs":{"c":{"const":1}}} | {"if":{"$ref":"#/$defs/c"},"then":false,"$defs":{"c":{"const":2}}} | false | false
+        {"properties":{"ab":{}}} | {"properties":{"ab":{}},"patternProperties":{"^ab$":{"type":"null"}}} | false | false
         {"type":"number"} | {"type":"string","connect.type":"bytes"} | false | false
         {"type":"string","enum":["a","b"]} | {"anyOf":[{"type":"string"},{"type":"integer"}]} | true | true
         """)

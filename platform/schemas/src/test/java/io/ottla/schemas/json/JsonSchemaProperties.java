@@ -12,12 +12,17 @@ import com.networknt.schema.SpecificationVersion;
 import io.ottla.schemas.JsonText;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
+import io.ottla.schemas.SchemaType;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonSchemaProperties {
     private static final int PAIRS = 1_500;
     private static final int DOCUMENTS = 60;
+    private static final String DRAFT = "https://json-schema.org/draft/2020-12/schema";
 
     private final JsonSchemaLanguage json = new JsonSchemaLanguage();
     private final SchemaRegistry validators = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
@@ -94,28 +100,133 @@ class JsonSchemaProperties {
         assertThat(parse(schema).whyItCannotRead(parse(schema))).isEmpty();
     }
 
-    /** The schema with some of its parts in other documents, each of which uses the same local reference. */
-    private ParsedSchema spread(RandomGenerator random, JsonNode schema) {
-        List<NamedSchema> documents = new ArrayList<>();
-        ObjectNode root = schema.deepCopy();
-        moveParts(random, root, documents);
-        return json.parse(root.toString(), documents, true);
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void whatRegistersTakesValidValuesAndRefusesWrongOnes(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        for (int count = 0; count < PAIRS / 3; count++) {
+            JsonNode schema = schema(random, 3);
+            JsonNode linked = spread(random, schema).linked();
+            Predicate<JsonNode> whole = validator(schema);
+            Predicate<JsonNode> joined = validator(linked);
+            for (int tried = 0; tried < DOCUMENTS; tried++) {
+                JsonNode document = document(random, 2);
+                assertThat(joined.test(document))
+                        .as("%s by %s as %s", document, schema, linked)
+                        .isEqualTo(whole.test(document));
+            }
+        }
     }
 
-    private static void moveParts(RandomGenerator random, JsonNode schema, List<NamedSchema> documents) {
-        Keywords.eachSubschema(schema, "", (part, path) -> {
-            moveParts(random, part, documents);
-            if (part instanceof ObjectNode moved && !path.equals("/if") && random.nextBoolean()) {
-                ObjectNode document = moved.deepCopy();
-                if (document.get("properties") instanceof ObjectNode properties && properties.has("a")) {
-                    document.withObject("/$defs").set("a", properties.get("a"));
-                    properties.putObject("a").put("$ref", "#/$defs/a");
-                }
-                String name = "part" + documents.size() + ".json";
-                documents.add(new NamedSchema(name, document.toString()));
-                moved.removeAll().put("$ref", name);
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2})
+    void aSampleFitsItsSchemaIfAnyValueDoes(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        for (int count = 0; count < PAIRS / 3; count++) {
+            JsonNode schema = schema(random, 2);
+            Predicate<JsonNode> whole = validator(schema);
+            JsonNode sample = spread(random, schema)
+                    .sample((linked, value) -> validator(linked).test(value));
+            boolean isPossible =
+                    Stream.generate(() -> document(random, 2)).limit(DOCUMENTS).anyMatch(whole);
+
+            assertThat(whole.test(sample) || !isPossible)
+                    .as("%s by %s", sample, schema)
+                    .isTrue();
+        }
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3})
+    void anObjectThatIsClosedBesideItsPartsKeepsItsOldValues(long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        int readable = 0;
+        for (int pair = 0; pair < PAIRS; pair++) {
+            ObjectNode writer = loose(random, 2).put("unevaluatedProperties", false);
+            ObjectNode reader = writer.deepCopy();
+            List<ObjectNode> parts = new ArrayList<>();
+            addParts(reader, parts);
+            ObjectNode part = parts.get(random.nextInt(parts.size()));
+            if (random.nextBoolean()) {
+                part.remove(
+                        List.of("properties", "allOf", "anyOf", "then", "else").get(random.nextInt(5)));
+            } else {
+                part.setAll(loose(random, random.nextInt(2)));
+            }
+            if (spread(random, reader).whyItCannotRead(spread(random, writer)).isEmpty()) {
+                readable += reader.equals(writer) ? 0 : 1;
+                check(seed, random, writer, reader);
+            }
+        }
+        assertThat(readable).as("seed %d: pairs that say something", seed).isGreaterThan(PAIRS / 30);
+    }
+
+    /** An open object that demands little, so that many documents fit. */
+    private static ObjectNode loose(RandomGenerator random, int depth) {
+        ObjectNode schema = JsonText.object();
+        ObjectNode property = schema.putObject("properties")
+                .putObject("abcd".substring(random.nextInt(4)).substring(0, 1));
+        if (random.nextInt(3) == 0) {
+            property.put("type", random.nextBoolean() ? "number" : "string");
+        }
+        switch (depth == 0 ? -1 : random.nextInt(5)) {
+            case 0, 1 -> schema.putArray("allOf").add(loose(random, depth - 1)).add(loose(random, depth - 1));
+            case 2 -> schema.putArray("anyOf").add(loose(random, depth - 1)).add(loose(random, depth - 1));
+            case 3 -> List.of("if", "then", "else").forEach(side -> schema.set(side, loose(random, depth - 1)));
+            case 4 -> schema.putObject("dependentSchemas").set("a", loose(random, depth - 1));
+            default -> schema.put("title", "leaf");
+        }
+        return schema;
+    }
+
+    private static void addParts(JsonNode schema, List<ObjectNode> parts) {
+        parts.add((ObjectNode) schema);
+        Keywords.eachSubschema(schema, inner -> {
+            if (inner.has("properties")) {
+                addParts(inner, parts);
             }
         });
+    }
+
+    /** The schema with some of its parts in other documents. These share names and local references, and some have an id. */
+    private JsonSchema spread(RandomGenerator random, JsonNode schema) {
+        Part root = part(random, schema.deepCopy());
+        return json.parse(root.text(), NamedSchema.collect(SchemaType.JSON, root), true);
+    }
+
+    private record Part(String text, Map<String, Part> references) implements NamedSchema.Source {}
+
+    private static Part part(RandomGenerator random, ObjectNode document) {
+        Map<String, Part> references = new LinkedHashMap<>();
+        moveParts(random, document, references);
+        if (document.get("properties") instanceof ObjectNode properties && properties.has("a")) {
+            document.withObject("/$defs").set("a", ((ObjectNode) properties.get("a")).put("$anchor", "a"));
+            properties.putObject("a").put("$ref", random.nextBoolean() ? "#/$defs/a" : "#a");
+        }
+        if (random.nextBoolean()) {
+            String folder = List.of("https://example.com/a/b/", "/shop/", "urn:shop:", "file:///a/")
+                    .get(random.nextInt(4));
+            document.put("$id", folder + random.nextInt());
+        }
+        return new Part(document.put("$schema", DRAFT).toString(), references);
+    }
+
+    private static void moveParts(RandomGenerator random, JsonNode schema, Map<String, Part> references) {
+        Keywords.eachSubschema(schema, inner -> {
+            if (inner instanceof ObjectNode moved && random.nextBoolean()) {
+                String name =
+                        List.of("", "./", "../core/").get(random.nextInt(3)) + "part" + references.size() + ".json";
+                references.put(name, part(random, moved.deepCopy()));
+                moved.removeAll().put("$ref", name);
+            } else {
+                moveParts(random, inner, references);
+            }
+        });
+    }
+
+    private Predicate<JsonNode> validator(JsonNode schema) {
+        Schema compiled = validators.getSchema(schema.toString());
+        return value -> compiled.validate(value.toString(), InputFormat.JSON).isEmpty();
     }
 
     private void check(long seed, RandomGenerator random, JsonNode writer, JsonNode reader) {
@@ -157,7 +268,9 @@ class JsonSchemaProperties {
                 schema.set(random.nextBoolean() ? "then" : "else", schema(random, depth - 1));
             }
             default -> {
-                if (random.nextInt(3) == 0) {
+                if (random.nextInt(5) == 0) {
+                    schema.put("unevaluatedProperties", false);
+                } else if (random.nextInt(3) == 0) {
                     object(random, schema, depth);
                 }
                 ArrayNode branches = schema.putArray(random.nextBoolean() ? "anyOf" : "allOf");

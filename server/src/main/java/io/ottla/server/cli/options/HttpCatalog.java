@@ -13,7 +13,6 @@ import io.ottla.serdes.registry.RegistryException;
 import io.ottla.serdes.registry.SchemaDetails;
 import io.ottla.serdes.registry.SchemaText;
 import io.ottla.server.cli.command.CommandFailure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map.Entry;
 import java.util.SortedMap;
@@ -75,8 +74,7 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
         SchemaText schema = registry.byId(subject, id);
         SchemaDetails details = registry.details(subject, id);
         SchemaType type = SchemaType.valueOf(schema.kind().name());
-        List<NamedSchema> sources = new ArrayList<>();
-        SchemaSources.of(schema, registry).forEach((name, text) -> sources.add(new NamedSchema(name, text)));
+        List<NamedSchema> sources = SchemaSources.named(schema, registry);
         List<Reference> references = schema.references().stream()
                 .map(one -> new Reference(one.name(), one.subject(), one.version()))
                 .toList();
