@@ -124,7 +124,7 @@ public final class SerdeSettings extends AbstractConfig {
     /** Make reflected fields nullable. */
     public static final String AVRO_ALLOW_NULL = "avro.reflection.allow.null";
 
-    /** Describe non-primitive properties as oneOf null and their type. */
+    /** Make non-primitive properties nullable in a schema of the form of Ottla 0.3.0. In other derived schemas they always are. */
     public static final String JSON_ONEOF_NULLABLES = "json.oneof.for.nullables";
 
     /** Sets the settings of the registry client apart from those of the Kafka client. */
@@ -260,7 +260,7 @@ public final class SerdeSettings extends AbstractConfig {
                     ConfigDef.Type.BOOLEAN,
                     false,
                     Importance.LOW,
-                    "Describe non-primitive properties as oneOf null and their type.");
+                    "Make non-primitive properties nullable in a schema of the form of Ottla 0.3.0.");
 
     private final boolean key;
     private final SchemaNamePlace place;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what is read
  */
 public final class JsonSchemaDeserializer<T> extends RegistryDeserializer<T> {
-    private final JsonSchemas schemas = new JsonSchemas();
+    private final JsonValidators validators = new JsonValidators();
     private @Nullable ObjectMapper mapper;
     private Class<?> type = Object.class;
 
@@ -41,9 +41,9 @@ public final class JsonSchemaDeserializer<T> extends RegistryDeserializer<T> {
     protected Object read(String topic, WireFormat.Framed framed) throws IOException {
         ObjectMapper json = Objects.requireNonNull(mapper);
         if (context().settings().getBoolean(SerdeSettings.JSON_FAIL_INVALID)) {
-            schemas.validate(
+            validators.validate(
                     context().writerSchema(topic, framed.schema()),
-                    context().registry(),
+                    context(),
                     json.readTree(framed.bytes(), framed.begin(), framed.length()));
         }
         try {

@@ -1,21 +1,31 @@
 package io.ottla.serdes.json;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.schemas.LruCache;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.json.JsonSchemaLanguage;
 import io.ottla.serdes.RegistrySerializer;
 import io.ottla.serdes.SerdeContext;
 import io.ottla.serdes.SerdeSettings;
+import io.ottla.serdes.WriterSchemas;
 import io.ottla.serdes.registry.RegisteredSchema;
+import io.ottla.serdes.registry.RegistryClient;
+import io.ottla.serdes.registry.RegistryException;
 import io.ottla.serdes.registry.SchemaKind;
 import io.ottla.serdes.registry.SchemaText;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes objects as JSON whose schema is registered: the schema of the object's class, or the one that comes with a {@link
@@ -24,7 +34,12 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what is written
  */
 public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
-    private final JsonSchemas schemas = new JsonSchemas();
+    private static final Logger log = LoggerFactory.getLogger(JsonSchemaSerializer.class);
+    private static final int CACHED = 1000;
+
+    private final JsonValidators validators = new JsonValidators();
+    private final LruCache<Class<?>, DerivedSchema> derived = new LruCache<>(CACHED);
+    private final LruCache<List<Object>, SchemaText> texts = new LruCache<>(CACHED);
     private @Nullable ObjectMapper mapper;
 
     /** Kafka clients call this constructor and then {@code configure}. */
@@ -42,18 +57,70 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
     protected byte[] write(String topic, @Nullable Headers headers, T value) throws IOException {
         SerdeContext context = context();
         ObjectMapper json = Objects.requireNonNull(mapper);
-        JsonNode schema = value instanceof JsonRecord given
-                ? given.schema()
-                : schemas.of(value.getClass(), context.settings().getBoolean(SerdeSettings.JSON_ONEOF_NULLABLES));
-        String subject = context.subject(topic, JsonSchemas.name(schema));
-        SchemaText own = SchemaText.of(SchemaKind.JSON, schema.toString());
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        String subject;
+        SchemaText own;
+        if (value instanceof JsonRecord given) {
+            json.writeValue(bytes, given.data());
+            JsonNode title = given.schema().get("title");
+            subject = context.subject(topic, title == null ? null : title.asText());
+            own = SchemaText.of(SchemaKind.JSON, given.schema().toString());
+        } else {
+            Class<?> type = value.getClass();
+            DerivedSchema exact = derived.get(type, unused -> new DerivedSchema(json, type));
+            boolean isExact = exact.write(value, bytes);
+            subject = context.subject(topic, type.getSimpleName());
+            own = texts.get(
+                    List.of(subject, type, isExact),
+                    unused -> schemaFor(subject, type, isExact ? exact : exact.wide()));
+        }
         RegisteredSchema chosen = context.writerSchemas().choose(subject, own);
         boolean unproven = context.writerSchemas().isStrict() && !fitsBySchema(value, own, chosen);
-        Object data = value instanceof JsonRecord given ? given.data() : value;
         if (unproven || context.settings().getBoolean(SerdeSettings.JSON_FAIL_INVALID)) {
-            schemas.validate(chosen.schema(), context.registry(), json.valueToTree(data));
+            validators.validate(
+                    chosen.schema(),
+                    context,
+                    json.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                            .readTree(bytes.toByteArray()));
         }
-        return context.frame(subject, chosen, headers, new byte[0], json.writeValueAsBytes(data));
+        return context.frame(subject, chosen, headers, new byte[0], bytes.toByteArray());
+    }
+
+    /** The derived schema, unless the subject has one that an earlier release derived. */
+    private SchemaText schemaFor(String subject, Class<?> type, DerivedSchema described) {
+        WriterSchemas writers = context().writerSchemas();
+        RegistryClient registry = context().registry();
+        boolean normalize = context().settings().getBoolean(SerdeSettings.NORMALIZE);
+        SchemaText own = SchemaText.of(SchemaKind.JSON, described.schema().toString());
+        Supplier<SchemaText> earlier =
+                () -> FieldSchemas.of(type, context().settings().getBoolean(SerdeSettings.JSON_ONEOF_NULLABLES));
+        boolean staysWithEarlier = writers.writesWithOwn()
+                ? find(() -> registry.lookup(subject, own, normalize)).isEmpty()
+                        && find(() -> registry.latest(subject))
+                                .filter(latest -> FieldSchemas.isOne(latest)
+                                        || find(() -> registry.lookup(subject, earlier.get(), normalize))
+                                                .isPresent())
+                                .isPresent()
+                : FieldSchemas.isOne(writers.selected(subject).schema());
+        if (staysWithEarlier) {
+            log.info(
+                    "subject {} keeps a schema in the form of Ottla 0.3.0, which may not describe the nulls and names of {}",
+                    subject,
+                    type.getName());
+        }
+        return staysWithEarlier ? earlier.get() : own;
+    }
+
+    /** Empty if the subject or the schema is not there. */
+    private static Optional<SchemaText> find(Supplier<RegisteredSchema> request) {
+        try {
+            return Optional.of(request.get().schema());
+        } catch (RegistryException e) {
+            if (e.errorCode() / 100 == 404) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** Maps and trees have no schema to compare, and a derived schema allows more than its class can write. */
