@@ -232,7 +232,7 @@ test('a verdict names fields instead of paths, and leaves out the old schema', (
   const avro = (...fields) => `{"type": "record", "name": "R", "fields": [\n${fields.join(',\n')}]}`;
   const inner = (type) => `{"name": "to", "type": ["null", {"type": "record", "name": "A", "fields": [\n{"name": "zip", "type": "${type}"}]}]}`;
   const id = '{"name": "id", "type": "long"}';
-  const mismatch = (at) => `The type does not match at path '/fields/${at}/type/1/fields/0/type': int`;
+  const mismatch = (at) => `The type does not match at path '/fields/${at}/type/1/fields/0/type' (in the field 'zip'): int`;
   for (const [mode, at] of [['BACKWARD', 1], ['FORWARD_TRANSITIVE', 0]]) {
     assert.deepEqual(explain('AVRO', avro(id, inner('int')), avro(inner('string'), id), mode, mismatch(at)), {
       title: 'The schema is not compatible.',
@@ -245,12 +245,14 @@ test('a verdict names fields instead of paths, and leaves out the old schema', (
     { message: 'id: A field of the old schema has no default', line: undefined },
   ]);
   const proto = 'message S {\n  // int32 old = 1;\n  p.T inner = 1;\n}\nmessage T {\n  oneof o {\n    int64 cents = 1;\n  }\n}';
-  assert.deepEqual(explain('PROTOBUF', proto, '', 'FULL', "What is at path '#/S/1/1' has type int64").findings, [
+  assert.deepEqual(explain('PROTOBUF', proto, '', 'FULL', "The field 'p.T.cents' at path '#/S/1/1' has type int64").findings, [
     { message: 'S.inner.cents: It has type int64', line: 7 },
   ]);
   assert.deepEqual(explain('JSON', '{"properties": {\n"a": {}}}', '{}', 'FULL', "What is at path '#/properties/a' is new").findings, [
     { message: 'a: It is new', line: 2 },
   ]);
+  const feature = "What is at path '#/properties/properties/properties/a' is new";
+  assert.equal(explain('JSON', '{}', '{}', 'FULL', feature).findings[0].message, 'properties.a: It is new');
 });
 
 test('an invalid schema is marked where its parser points, and nowhere if that is in doubt', () => {

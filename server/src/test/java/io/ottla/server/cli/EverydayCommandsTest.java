@@ -165,12 +165,15 @@ class EverydayCommandsTest {
         assertThat(schema(0, "check orders-value " + one).out()).isEqualTo("compatible\n");
         assertThat(schema(0, "check orders-value " + one).err()).isEmpty();
         assertThat(schema(0, "check order-value " + bad).err()).contains("nothing was compared");
-        assertThat(schema(1, "check orders-value " + bad).out())
-                .startsWith("incompatible\n")
-                .contains("/fields/0");
+        assertThat(schema(1, "check orders-value " + bad).out()).isEqualTo("""
+                        incompatible
+                          A field of the new schema has no default and is missing in the old schema: b
+                          It was compared with version 1, in the compatibility mode BACKWARD.
+                        """);
         assertThat(schema(1, "register orders-value " + bad).err())
                 .hasLineCount(1)
-                .contains("40901");
+                .contains("40901", "is missing in the old schema: b; It was compared")
+                .doesNotContain("errorType", "oldSchema");
 
         assertThat(schema(0, "delete orders-value").out()).isEqualTo("deleted orders-value version 1\n");
         assertThat(schema(0, "delete orders-value --permanent").out()).isEqualTo("deleted orders-value version 1\n");

@@ -70,6 +70,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
 
     private static void print(PrintStream out, boolean compatible, JsonNode verdict) {
         out.println(compatible ? "compatible" : "incompatible");
-        verdict.path("messages").forEach(message -> out.println("  " + message.asText()));
+        Findings.explain(verdict.path("messages").valueStream().map(JsonNode::asText))
+                .forEach(sentence -> out.println("  " + sentence));
     }
 }

@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 /** The arguments that name a schema file, its type, its references and its subject. */
 final class SchemaSource {
     private static final String STANDARD_INPUT = "-";
+    private static final int INCOMPATIBLE = 40901;
     private static final int INVALID_SCHEMA = 42201;
 
     /** The languages of schemas. */
@@ -72,6 +73,9 @@ final class SchemaSource {
                     && refusal.errorCode() == INVALID_SCHEMA
                     && type.isEmpty()) {
                 throw new CommandFailure(failure.getMessage() + System.lineSeparator() + typeAdvice(), refusal);
+            }
+            if (failure.getCause() instanceof RegistryException refusal && refusal.errorCode() == INCOMPATIBLE) {
+                throw new CommandFailure(Findings.explainRefusal(String.valueOf(failure.getMessage())), refusal);
             }
             throw failure;
         }

@@ -3,6 +3,9 @@ import { lineAt, lineOfPath, lineOfRefusal, pointerPath } from '../../core/place
 
 const FINDING = /^\{errorType:'(\w+)', description:'(.*)'\}$/s;
 const DETAIL = /^\{(oldSchemaVersion|oldSchema|compatibility): '?(.*?)'?\}$/s;
+/** Where a finding names its field itself. */
+const NAMED = /^(What is|The (field|oneof) '.*?')/;
+const IN_FIELD = / \(in the field '.*?'\)/;
 const INVALID = /^Invalid schema:? /;
 /** How Avro's parser names what it refuses. */
 const AVRO_NAME = /(?:Undefined \w+|Illegal [\w ]+|Can't redefine): (.+)|(?:for|Duplicate) field ([^\s:]+)|"name":"(.+?)"/;
@@ -93,10 +96,13 @@ function inProtobuf(path, text, oldText) {
   return { name: names.join('.'), line: index && lineAt(text, index) };
 }
 
-const inJsonSchema = (path, text) => ({
-  name: path.filter((_, at) => path[at - 1] === 'properties').join('.'),
-  line: path.length > 0 ? lineOfPath(text, path) : undefined,
-});
+/** A field may itself be called "properties". */
+function jsonFields(path) {
+  const at = path.indexOf('properties');
+  return at < 0 ? [] : [...path.slice(at + 1, at + 2), ...jsonFields(path.slice(at + 2))];
+}
+
+const inJsonSchema = (path, text) => ({ name: jsonFields(path).join('.'), line: path.length > 0 ? lineOfPath(text, path) : undefined });
 
 /** Parsers name a line, a path, a Protobuf field such as "Order.id: ", or a word of an Avro schema. */
 function lineOfMistake(message, text, schemaType) {
@@ -138,7 +144,7 @@ export function explainVerdict(messages, { schema, schemaType }) {
     if (!pointer) return { message: description };
     const { name, line } = LOCATORS[schemaType](pointerPath(pointer), schema, oldSchema, newReads(compatibility, description));
     if (!name) return { message: description, line };
-    const rest = description.replace(`What is${place}`, 'It').replace(place, '');
+    const rest = description.replace(place, '').replace(NAMED, 'It').replace(IN_FIELD, '');
     const [, reads, written] = rest.match(/reader type: (\w+) not compatible with writer type: (\w+)$/) ?? [];
     if (reads) return { message: `${name}: The type ${reads.toLowerCase()} cannot read what was written as ${written.toLowerCase()}`, line };
     const repeated = `: ${name.split('.').at(-1)}`;
