@@ -78,6 +78,15 @@ class JsonReferencesTest {
     }
 
     @Test
+    void aSchemaOfSchemasAmongTheReferencesGivesTheDraft() {
+        PlainCodec codec = codec(
+                "{'$schema':'urn:meta','prefixItems':[{'type':'string'}],'items':false}",
+                new NamedSchema("urn:meta", json("{'$schema':'https://json-schema.org/draft/2020-12/schema'}")));
+
+        assertThat(write(codec, "['a']")).isEqualTo("[\"a\"]");
+    }
+
+    @Test
     void noAddressIsAskedAndNoFileIsRead(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("price.json"), json(PRICE));
         try (ServerSocketChannel server = ServerSocketChannel.open()) {

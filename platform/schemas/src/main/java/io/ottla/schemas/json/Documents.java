@@ -53,9 +53,8 @@ final class Documents {
         private final int position;
         private final @Nullable Resource outer;
 
-        private Resource(JsonNode root, String base, int position, int inherited, @Nullable Resource outer) {
-            Matcher named = DRAFT.matcher(root.path("$schema").asText());
-            this.draft = named.find() ? Math.max(4, Integer.parseInt(named.group(1))) : inherited;
+        private Resource(JsonNode root, String base, int position, int draft, @Nullable Resource outer) {
+            this.draft = draft;
             this.root = root;
             this.base = base;
             this.position = position;
@@ -75,7 +74,7 @@ final class Documents {
     private Document read(String name, JsonNode root) {
         Document document = new Document(name, root, new HashMap<>());
         String base = resolved(name, address(id(root)));
-        index(root, new Resource(root, base, documents.size(), ANY_DRAFT, null), document);
+        index(root, new Resource(root, base, documents.size(), draft(root, ANY_DRAFT), null), document);
         return document;
     }
 
@@ -87,7 +86,7 @@ final class Documents {
             // An id such as "own.json#name" is only an anchor.
             if (!base.equals(around.base)
                     || (homes.containsKey(around.root) && fragment(id).isEmpty())) {
-                home = new Resource(schema, base, around.position, around.draft, around);
+                home = new Resource(schema, base, around.position, draft(schema, around.draft), around);
             }
             document.byId().putIfAbsent(base, home.root);
         }
@@ -101,6 +100,22 @@ final class Documents {
         }
         Resource inside = home;
         Keywords.eachSubschema(schema, inner -> index(inner, inside, document));
+    }
+
+    /** The draft that a schema names, directly or through a schema of schemas among the references. */
+    private int draft(JsonNode schema, int inherited) {
+        String own = address(text(schema, "$schema"));
+        Matcher named = DRAFT.matcher(own);
+        if (named.find()) {
+            return Math.max(4, Integer.parseInt(named.group(1)));
+        }
+        return documents.stream()
+                .filter(meta -> !own.isEmpty()
+                        && meta.root().isObject()
+                        && (meta.name().equals(own) || meta.byId().containsKey(own)))
+                .map(meta -> home(meta.root()).draft)
+                .findFirst()
+                .orElse(inherited);
     }
 
     /** Where a schema stands. It is an object, and part of a document or the result of {@link #resolve}. */

@@ -25,6 +25,9 @@ final class Keywords {
     private static final Shape ITEMS = new Shape("a schema or a list of schemas", IS_SCHEMA.or(listOf(IS_SCHEMA)));
     private static final Shape LIST = new Shape("a list of schemas that is not empty", someOf(IS_SCHEMA));
     private static final Shape MAP = new Shape("an object of schemas", mapOf(IS_SCHEMA));
+    /** Until draft 7, {@code $defs} is no keyword, and authors keep texts in it too. */
+    private static final Shape DEFINITIONS = new Shape(MAP.name(), mapOf(IS_SCHEMA.or(JsonNode::isTextual)));
+
     private static final Shape NAMES = new Shape("a list of strings", listOf(JsonNode::isTextual));
     private static final Shape DEPENDENCIES =
             new Shape("an object of schemas or lists of strings", mapOf(IS_SCHEMA.or(NAMES.fits())));
@@ -66,7 +69,8 @@ final class Keywords {
         define(2019, "", SCHEMA, "unevaluatedItems", "unevaluatedProperties");
         define(2019, "", COUNT, "minContains", "maxContains");
         define(2020, "", LIST, "prefixItems");
-        define(0, "", MAP, "$defs", "definitions");
+        define(0, "", MAP, "definitions");
+        define(0, "", DEFINITIONS, "$defs");
         define(0, "", TEXT, "title", "description", "$comment", "$schema", "$id", "$anchor", "$ref");
     }
 
@@ -155,10 +159,11 @@ final class Keywords {
             value.forEach(inner -> list.add(change.apply(inner, place + "/" + list.size())));
             return list;
         }
-        if (value.isObject() && (shape.equals(MAP) || shape.equals(DEPENDENCIES))) {
+        if (value.isObject() && List.of(MAP, DEFINITIONS, DEPENDENCIES).contains(shape)) {
             ObjectNode map = JsonText.object();
-            value.forEachEntry((key, inner) ->
-                    map.set(key, inner.isArray() ? inner : change.apply(inner, place + "/" + escaped(key))));
+            value.forEachEntry((key, inner) -> map.set(
+                    key,
+                    inner.isArray() || inner.isTextual() ? inner : change.apply(inner, place + "/" + escaped(key))));
             return map;
         }
         return shape.equals(SCHEMA) || shape.equals(ITEMS) ? change.apply(value, place) : value;

@@ -97,7 +97,7 @@ final class Linker {
         if (copies.size() - copied.size() > MAX_DYNAMIC_COPIES) {
             throw new InvalidSchema("its dynamic anchors give its parts more than " + MAX_DYNAMIC_COPIES + " meanings");
         }
-        if (home.draft != draft || home.root.has("$schema")) {
+        if (!dialect(home.draft).equals(dialect(draft)) || (schema.has("$schema") && home.root.equals(schema))) {
             copy.put("$schema", dialect(home.draft));
         }
         // Until draft 7, nothing counts beside a $ref.

@@ -45,6 +45,7 @@ class JsonSchemaRulesTest {
         pattern of a property covers it  | {"type":"object","patternProperties":{"^x":{"type":"string"}},"additionalProperties":false} | {"type":"object","properties":{"x1":{"type":"string"}},"patternProperties":{"^x":{"type":"string"}},"additionalProperties":false} | true | true
         additionalProperties by schema   | {"type":"object","additionalProperties":{"type":"string"}} | {"type":"object","properties":{"a":{"type":"string"}},"additionalProperties":{"type":"string"}} | true | true
         local reference                  | {"$ref":"#/definitions/a","definitions":{"a":{"type":"integer"}}} | {"$ref":"#/$defs/b","$defs":{"b":{"type":"number"}}} | true | false
+        text among the definitions       | {"$ref":"#/$defs/a","$defs":{"note":"a text","a":{"type":"integer"}}} | {"type":"integer"} | true | true
         anchor                           | {"$ref":"#x","$defs":{"a":{"$anchor":"x","type":"integer"}}} | {"type":"integer"} | true | true
         recursive                        | {"type":"object","properties":{"next":{"$ref":"#"}},"additionalProperties":false} | {"type":"object","properties":{"next":{"$ref":"#"},"v":{"type":"string"}},"additionalProperties":false} | true | false
         dependentRequired                | {"type":"object"} | {"type":"object","dependentRequired":{"a":["b"]}} | false | true
