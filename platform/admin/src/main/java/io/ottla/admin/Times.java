@@ -23,6 +23,9 @@ public final class Times {
     private static final Pattern AGO = Pattern.compile("(\\d{1,9})([a-zA-Z]+)");
     private static final Pattern EPOCH_MS = Pattern.compile("@(\\d{1,15})");
 
+    /** As milliseconds, the seconds of the years 2001 to 2286 would mean early 1970. */
+    private static final Pattern EPOCH_SECONDS = Pattern.compile("@[1-9]\\d{9}");
+
     private final Clock clock;
 
     private final @Nullable Consumer<String> warnings;
@@ -48,6 +51,9 @@ public final class Times {
 
     /** What to add to the refusal of a text. */
     public static String advice(String text) {
+        if (EPOCH_SECONDS.matcher(text).matches()) {
+            return "; that looks like seconds, so write " + text + "000";
+        }
         return AGO.matcher(text).matches()
                 ? "; an age is in s, m (minutes), h, d or w, so write months and years as days, such as 180d"
                 : "";
@@ -71,7 +77,7 @@ public final class Times {
                     .map(one -> clock.instant().minus(one.multipliedBy(Long.parseLong(ago.group(1)))));
         }
         Matcher epochMs = EPOCH_MS.matcher(text);
-        if (epochMs.matches()) {
+        if (epochMs.matches() && !EPOCH_SECONDS.matcher(text).matches()) {
             return Optional.of(Instant.ofEpochMilli(Long.parseLong(epochMs.group(1))));
         }
         try {

@@ -36,7 +36,7 @@ class TimesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yesterday", "10", "2026-13-01", "-5m", "6M", "6MS", "6mo", "1y", "@", ""})
+    @ValueSource(strings = {"yesterday", "10", "2026-13-01", "-5m", "6M", "6MS", "6mo", "1y", "@", "@1763805600", ""})
     void refusesAnythingElse(String text) {
         assertThatThrownBy(() -> times.parse("--from", text))
                 .isInstanceOf(InvalidChoiceException.class)
