@@ -2,11 +2,11 @@ package io.ottla.fuzz;
 
 import com.sun.management.ThreadMXBean;
 import io.ottla.actors.journal.JournalTarget;
-import io.ottla.http.rest.schema.DecodersTarget;
 import io.ottla.http.rest.v3.JsonStreamTarget;
 import io.ottla.protocol.net.frames.FramesTarget;
 import io.ottla.protocol.sasl.SaslTarget;
 import io.ottla.protocol.tls.PemTarget;
+import io.ottla.records.DecodersTarget;
 import io.ottla.records.SamplesTarget;
 import io.ottla.records.codec.AvroTarget;
 import io.ottla.records.search.ConditionsTarget;

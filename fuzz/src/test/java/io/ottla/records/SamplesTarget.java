@@ -41,7 +41,7 @@ public final class SamplesTarget implements GrowthTarget {
         }
         try {
             KnownSchema schema = new KnownSchema(registry.get().entry());
-            String sample = schema.sample();
+            String sample = schema.sample(null);
             assertThat(sample.length()).isLessThan(4 << 20);
             // The target jsonschema-data has the checks by a JSON Schema.
             if (type != SchemaType.JSON) {

@@ -35,12 +35,13 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
     private static final int MAX_LETTERS = 500;
     private static final Duration SENDING_TIME = Duration.ofSeconds(3);
 
-    /** {@code denied} says that the caller may not know whether the subject exists. */
+    /** {@code denied} says that the caller may not know whether the subject exists. {@code messages} are those of Protobuf. */
     record Sample(
             Payload.@Nullable Source schema,
             @Nullable String text,
             @Nullable String problem,
-            boolean denied) {}
+            boolean denied,
+            List<String> messages) {}
 
     record Written(int partition, long offset) {}
 
@@ -55,7 +56,7 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                                 "/sample",
                                 "Show data that fits a version of a subject",
                                 call -> RecordAccess.refusing(() -> sample(call)))
-                        .asking("subject", "version")
+                        .asking("subject", "version", "message")
                         .answering("ConsoleSample")
                         .needs(Right.NONE),
                 Endpoint.post(
@@ -83,12 +84,18 @@ record ProduceEndpoints(Backend backend, RecordAccess records) {
                             ? records.schemas(call).latest(subject)
                             : records.schemas(call)
                                     .version(subject, Parameters.count(call, "version", 1, Integer.MAX_VALUE)));
-            return new Sample(schema.source(subject, null), schema.sample(), null, false);
+            String message = call.query("message").orElse(null);
+            return new Sample(
+                    schema.source(subject, message),
+                    schema.sample(message),
+                    null,
+                    false,
+                    schema.codec().messages());
         } catch (SchemaCatalog.Missing missing) {
             boolean denied = backend.hasSchemas()
                     && Stream.of(AclOperation.READ, AclOperation.WRITE)
                             .noneMatch(operation -> call.rights().may(operation, AclResource.subject(subject)));
-            return new Sample(null, null, missing.getMessage(), denied);
+            return new Sample(null, null, missing.getMessage(), denied, List.of());
         }
     }
 

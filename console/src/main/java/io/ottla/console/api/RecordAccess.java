@@ -3,6 +3,7 @@ package io.ottla.console.api;
 import io.ottla.admin.topic.TopicPurpose;
 import io.ottla.console.records.BoundedRanges;
 import io.ottla.console.records.LogRanges;
+import io.ottla.console.records.RecordDraft;
 import io.ottla.http.rest.schema.RegistryCatalog;
 import io.ottla.limits.ByteMeters;
 import io.ottla.limits.LimitRefusals;
@@ -40,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 record RecordAccess(Backend backend) {
     private static final String UNANSWERED = "The partition has no leader that answers; retry";
     private static final String QUOTA_CLIENT_ID = "ottla-console";
-    private static final int MAX_DECODED_MIB = 1;
     private static final long TIMEOUT_MS = Backend.TIMEOUT.toMillis();
     private static final Map<String, Object> PRODUCER = Map.of(
             "linger.ms",
@@ -75,8 +75,16 @@ record RecordAccess(Backend backend) {
     }
 
     RecordDecoder decoder(Call call) {
-        return new RecordDecoder(
-                format(call, "key_format"), format(call, "value_format"), schemas(call), MAX_DECODED_MIB);
+        RecordDecoder decoder = new RecordDecoder(
+                format(call, "key_format"), format(call, "value_format"), schemas(call), RecordDraft.MAX_DECODED_MIB);
+        if (asksForUndecodable(call)) {
+            decoder.checkSchemas();
+        }
+        return refusing(() -> decoder.inContext(call.query("context").orElse("")));
+    }
+
+    static boolean asksForUndecodable(Call call) {
+        return Parameters.choice(call, "undecodable", "false", "true").equals("true");
     }
 
     private static Format format(Call call, String parameter) {

@@ -44,6 +44,7 @@ final class RecordEndpoints {
      * @param text the matches as lines of a file, in place of {@code records}
      * @param dropped always 0; earlier versions counted matches beyond the limit here, which are now {@code skipped}
      * @param undecoded records that did not match, but could not be decoded either
+     * @param firstUndecoded where the first of those is
      * @param absentField names a field of a condition that no record of this step had
      * @param heldBack the offsets behind open transactions
      * @param incomparable records that did not match, and have a field that a condition cannot compare
@@ -57,6 +58,7 @@ final class RecordEndpoints {
             @JsonUnwrapped RecordSearch.Progress progress,
             long dropped,
             long undecoded,
+            @Nullable String firstUndecoded,
             @Nullable String absentField,
             List<Integer> offline,
             List<Integer> openTransactions,
@@ -87,6 +89,8 @@ final class RecordEndpoints {
                                 "key",
                                 "text",
                                 "where",
+                                "undecodable",
+                                "context",
                                 "format",
                                 "key_format",
                                 "value_format",
@@ -98,7 +102,7 @@ final class RecordEndpoints {
                                 "/topics/{topic}/partitions/{partition}/records/{offset}",
                                 "Decode one record",
                                 this::one)
-                        .asking("format", "key_format", "value_format")
+                        .asking("undecodable", "context", "format", "key_format", "value_format")
                         .answering("ConsoleRecord")
                         .needs(read),
                 backend.get("/topics/{topic}/timeline", "Count records over time", this::timeline)
@@ -125,6 +129,9 @@ final class RecordEndpoints {
                 call.query("key"),
                 call.query("text"),
                 call.query("where").stream().toList());
+        if (RecordAccess.asksForUndecodable(call)) {
+            filter.keepOnlyUndecodable();
+        }
         RecordSearch search = new RecordSearch(
                 from,
                 Parameters.at(call, from),
@@ -155,6 +162,7 @@ final class RecordEndpoints {
                     step.progress(),
                     0,
                     filter.undecoded(),
+                    filter.firstUndecoded().orElse(null),
                     filter.absentField().orElse(null),
                     offline(topic, partitions, written),
                     stable.endingBefore(written.ends()),

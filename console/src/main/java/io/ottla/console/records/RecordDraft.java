@@ -3,15 +3,16 @@ package io.ottla.console.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.Correction;
 import io.ottla.records.Format;
 import io.ottla.records.KnownSchema;
+import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.Bytes;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,6 +36,9 @@ public record RecordDraft(
         @Nullable Part value,
         @Nullable List<TypedHeader> headers,
         @Nullable Place source) {
+    /** Larger keys and values are not decoded with their schema. */
+    public static final int MAX_DECODED_MIB = 1;
+
     /**
      * A key or a value.
      *
@@ -66,6 +70,8 @@ public record RecordDraft(
      */
     public ProducerRecord<byte @Nullable [], byte @Nullable []> encode(
             String topic, SchemaCatalog schemas, Optional<ConsumerRecord<byte[], byte[]>> original) {
+        Correction correction =
+                new Correction(topic, new RecordDecoder(Format.SCHEMA, Format.SCHEMA, schemas, MAX_DECODED_MIB));
         RecordHeaders written = new RecordHeaders();
         if (headers == null) {
             original.ifPresent(record -> record.headers().forEach(written::add));
@@ -74,44 +80,55 @@ public record RecordDraft(
         for (TypedHeader header : headers == null ? List.<TypedHeader>of() : headers) {
             written.add(header(header, former));
         }
-        byte[] keyBytes = encode(true, topic, schemas, original, written);
-        // Clients hash keys differently, and a tombstone or a correction only works in the key's partition.
-        Integer kept = original.filter(record -> record.topic().equals(topic) && Arrays.equals(record.key(), keyBytes))
-                .map(ConsumerRecord::partition)
-                .orElse(null);
+        byte[] keyBytes = encode(true, correction, schemas, original, written);
+        Integer kept =
+                original.map(record -> correction.partition(record, keyBytes)).orElse(null);
         return new ProducerRecord<>(
                 topic,
                 partition == null ? kept : partition,
                 keyBytes,
-                encode(false, topic, schemas, original, written),
+                encode(false, correction, schemas, original, written),
                 written);
     }
 
     private byte @Nullable [] encode(
             boolean isKey,
-            String topic,
+            Correction correction,
             SchemaCatalog schemas,
             Optional<ConsumerRecord<byte[], byte[]>> original,
             RecordHeaders written) {
         Part part = isKey ? key : value;
         String naming = Framing.header(isKey);
-        if (part != null && "same".equals(part.format())) {
-            ConsumerRecord<byte[], byte[]> record =
-                    original.orElseThrow(() -> new UnfitData("The format 'same' needs a source"));
-            Optional.ofNullable(record.headers().lastHeader(naming)).ifPresent(header -> {
-                if (headers != null) {
-                    written.remove(naming).add(header);
-                }
-            });
-            return isKey ? record.key() : record.value();
-        }
-        // That header would name the schema of the former bytes.
-        written.remove(naming);
         try {
-            return part == null ? null : bytes(part, topic + (isKey ? "-key" : "-value"), schemas);
+            if (part != null && ("same".equals(part.format()) || (isKey && isSameKey(part, correction, original)))) {
+                ConsumerRecord<byte[], byte[]> record =
+                        original.orElseThrow(() -> new UnfitData("The format 'same' needs a source"));
+                Header kept = record.headers().lastHeader(naming);
+                if (kept != null && headers != null) {
+                    written.remove(naming).add(kept);
+                }
+                return isKey ? record.key() : record.value();
+            }
+            if (part != null && "schema".equals(part.format())) {
+                original.map(correction.decoder()::show)
+                        .map(shown -> isKey ? shown.key() : shown.value())
+                        .ifPresent(former -> Correction.requireWhole(former.omitted()));
+            }
+            // That header would name the schema of the former bytes.
+            written.remove(naming);
+            return part == null ? null : bytes(part, correction.topic() + (isKey ? "-key" : "-value"), schemas);
         } catch (UnfitData | SchemaCatalog.Missing refusal) {
             throw new UnfitData((isKey ? "Key: " : "Value: ") + refusal.getMessage());
         }
+    }
+
+    private static boolean isSameKey(
+            Part part, Correction correction, Optional<ConsumerRecord<byte[], byte[]>> original) {
+        return "schema".equals(part.format())
+                && part.version() == null
+                && original.filter(record -> correction.keepsKey(
+                                record, json(Objects.requireNonNullElse(part.text(), "")), part.subject()))
+                        .isPresent();
     }
 
     private static Header header(@Nullable TypedHeader typed, Header[] former) {

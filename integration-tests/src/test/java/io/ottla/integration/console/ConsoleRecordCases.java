@@ -112,6 +112,29 @@ abstract class ConsoleRecordCases {
         assertThat(get("overview").path("has_schemas").asBoolean()).isTrue();
     }
 
+    @Test
+    void offersProtobufMessagesAndFindsWhatTheSchemaDoesNotDecode() throws Exception {
+        call(201, "admin", v3 + "/topics", "{'topic_name':'money','partitions_count':1}");
+        call(
+                200,
+                "admin",
+                "/subjects/money-value/versions",
+                "{'schemaType':'PROTOBUF','schema':'syntax = \\'proto3\\'; message Payment { int32 id = 1; } message Refund { string why = 1; }'}");
+        String records = API + "topics/money/records";
+        call(
+                200,
+                "admin",
+                records,
+                "{'key':{'text':'sound'},'value':{'format':'schema','message':'Refund','text':'{}'}}");
+        call(200, "admin", records, "{'key':{'text':'plain'},'value':{'text':'{}'}}");
+
+        JsonNode sample = get("sample?subject=money-value&message=Refund");
+
+        assertThat(sample.path("messages")).map(JsonNode::asText).containsExactly("Payment", "Refund");
+        assertThat(sample.path("text").asText()).contains("why");
+        assertThat(keys("money", "from=beginning&undecodable=true")).containsExactly("plain");
+    }
+
     private static List<String> keys(String topic, String query) throws Exception {
         List<String> keys = new ArrayList<>();
         String cursor = "";

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ottla.clients.ClusterClients;
 import io.ottla.http.rest.RestProxy;
+import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.settings.RestSettingsBuilder;
 import io.ottla.web.HttpFront;
@@ -23,12 +24,16 @@ final class ProxyNode implements AutoCloseable {
     private final HttpFront front;
 
     ProxyNode(String bootstrapServers, UnaryOperator<RestSettingsBuilder> change) {
+        this(bootstrapServers, change, Optional.empty());
+    }
+
+    ProxyNode(String bootstrapServers, UnaryOperator<RestSettingsBuilder> change, Optional<SchemaFormats> schemas) {
         proxy = new RestProxy(
                 system,
                 () -> change.apply(RestSettings.builder(ClusterClients.anonymous(bootstrapServers), peers))
                         .build(),
                 (endpoint, status, nanos) -> {},
-                Optional.empty());
+                schemas);
         front = await(HttpFront.start(system, "127.0.0.1", 0, List.of(proxy)));
         peers.listening("http://127.0.0.1:" + front.address().getPort());
     }

@@ -2,24 +2,36 @@ package io.ottla.integration.rest;
 
 import static io.ottla.integration.rest.RestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.ottla.http.rest.format.Decoded;
+import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.integration.rest.RestClient.Answer;
 import io.ottla.testkit.OttlaCluster;
+import io.ottla.web.endpoint.HttpError;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records by schemas of the registry, through both versions of the REST proxy. */
@@ -310,6 +322,128 @@ class SchemaRecordsTest {
                         .at("/value/error_code")
                         .asInt())
                 .isEqualTo(40801);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void decodesWhateverNamesASchemaAndGivesTheBytesOfTheRest(Kind kind) {
+        String topic = "mixed-" + kind;
+        rest.post(cluster + "/topics", json("{'topic_name':'" + topic + "'}"));
+        produce(
+                topic,
+                object("{'type':'" + kind + "','data':" + kind.sent.replace('"', '\'') + "}")
+                        .put("schema", kind.schema));
+        produce(topic, object("{'type':'STRING','data':'plain'}"));
+        produce(topic, object("{'type':'BINARY','data':'AAAAIykA'}"));
+
+        List<JsonNode> lines = rest.get(
+                        cluster + "/topics/" + topic + "/records?from=beginning&live=false&value_format=DECODED",
+                        "Accept",
+                        "application/x-ndjson")
+                .lines();
+
+        assertThat(lines)
+                .extracting(line -> line.at("/value/type").asText())
+                .containsExactly(kind.name(), "STRING", "");
+        assertThat(lines.get(0).at("/value/data")).isEqualTo(kind.expected());
+        assertThat(lines.get(2).at("/value/message").asText()).contains("there is no schema 9001");
+        assertThat(lines.get(2).at("/value/bytes").asText()).isEqualTo("AAAAIykA");
+    }
+
+    @Test
+    void registersASchemaAgainAfterItsSubjectIsDeleted() {
+        rest.post(cluster + "/topics", json("{'topic_name':'anew'}"));
+        ObjectNode value = object("{'type':'AVRO','data':'A'}")
+                .put("schema", json("{'type':'enum','name':'Anew','symbols':['A']}"));
+        produce("anew", value);
+        rest.delete("/subjects/anew-value");
+        rest.delete("/subjects/anew-value?permanent=true");
+
+        int id = produce("anew", value).at("/value/schema_id").asInt();
+
+        assertThat(rest.get("/schemas/ids/" + id).status()).isEqualTo(200);
+    }
+
+    @Test
+    void refusesUnknownFieldsOnlyOnRequest() {
+        String body = object("{'records':[{'value':{'name':'x','grams':5,'leaf':1}}]}")
+                .put("value_schema", json(AVRO))
+                .toString();
+
+        assertThat(rest.send("POST", "/topics/strict", body, "Content-Type", Kind.AVRO.type())
+                        .status())
+                .isEqualTo(200);
+        assertThat(rest.send("POST", "/topics/strict?strict=true", body, "Content-Type", Kind.AVRO.type())
+                        .json()
+                        .path("message")
+                        .asText())
+                .contains("the field leaf is not in the schema");
+        assertThat(rest.post(
+                                cluster + "/topics/strict/records?strict=true",
+                                json("{'value':{'data':{'name':'x','grams':5,'leaf':1}}}"))
+                        .lines()
+                        .get(0)
+                        .path("error_code")
+                        .asInt())
+                .isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "consumer-groups, offsets, application/json",
+        "consumer-groups, offsets, application/x-ndjson",
+        "share-groups, acknowledgements, application/json",
+        "share-groups, acknowledgements, application/x-ndjson"
+    })
+    void aMemberDoesNotPassARecordWhoseSchemaCannotBeAskedFor(String groups, String commit, String accept)
+            throws Exception {
+        String name = groups + accept.length();
+        rest.post(cluster + "/topics", json("{'topic_name':'" + name + "'}"));
+        produce(name, object("{'type':'STRING','data':'kept'}"));
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            var fromStart =
+                    new AlterConfigOp(new ConfigEntry("share.auto.offset.reset", "earliest"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), List.of(fromStart)))
+                    .all()
+                    .get();
+        }
+        Unanswered registry = new Unanswered(new AtomicInteger());
+        try (ProxyNode node = new ProxyNode(broker.bootstrapServers(), settings -> settings, Optional.of(registry))) {
+            String members = cluster + "/" + groups + "/" + name + "/members";
+            node.client().post(members, json("{'member_name':'a','topics':['" + name + "']}"));
+            while (registry.questions().get() == 0) {
+                catchThrowable(() -> node.client()
+                        .get(members + "/a/records?timeout_ms=5000&limit=1&value_format=AVRO", "Accept", accept));
+            }
+
+            node.client().post(members + "/a/" + commit, "");
+
+            assertThat(node.client()
+                            .get(members + "/a/records?timeout_ms=20000")
+                            .json()
+                            .at("/data/0/value/data")
+                            .asText())
+                    .isEqualTo("kept");
+            node.client().delete(members + "/a");
+        }
+    }
+
+    /** A registry that is down. */
+    private record Unanswered(AtomicInteger questions) implements SchemaFormats {
+        @Override
+        public Encoded encode(Field field, JsonNode data) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void requireNullable(Field field) {}
+
+        @Override
+        public Decoded decode(Optional<String> type, Written written) {
+            questions.incrementAndGet();
+            throw HttpError.coded(50002, "The schema registry does not answer");
+        }
     }
 
     private static List<JsonNode> readWithVersionTwo(String topic, Kind kind, int count) {

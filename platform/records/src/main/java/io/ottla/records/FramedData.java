@@ -6,6 +6,7 @@ import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.MalformedRecord;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes keys and values that may name a schema. It does not repeat a lookup that failed, because each one waits. */
-final class FramedData {
+public final class FramedData {
     private static final int ID_FRAME_BYTES = 5;
     private static final int GUID_FRAME_BYTES = 17;
     private static final int CACHED_LOOKUPS = 1_000;
@@ -39,7 +40,11 @@ final class FramedData {
     private boolean hindered;
     private long cachedChars;
 
-    private record Lookup(@Nullable KnownSchema schema, String problem) {}
+    /** Whether JSON is also checked against its schema. */
+    boolean checks;
+
+    /** @param contexts as in {@link Payload} */
+    private record Lookup(@Nullable KnownSchema schema, String problem, List<String> contexts) {}
 
     FramedData(SchemaCatalog catalog, int maxDecodedMib, DecodeLimit limit) {
         this.limit = limit;
@@ -65,6 +70,19 @@ final class FramedData {
         return header == null && !looksFramed(bytes) ? Format.SCHEMA.show(bytes) : show(subject, header, bytes, false);
     }
 
+    /** Whether the registry has the subject, in any context. */
+    boolean hasSubject(String subject) {
+        Lookup latest = find(subject, "latest", () -> {
+            try {
+                return new Lookup(new KnownSchema(catalog.latest(subject)), "", List.of());
+            } catch (SchemaCatalog.Missing missing) {
+                return new Lookup(null, "", catalog.namesakes(subject));
+            }
+        });
+        hindered |= outage != null;
+        return latest.schema() != null || !latest.contexts().isEmpty();
+    }
+
     /** The reading by a schema of bytes that were guessed to be something else; empty if there is none. */
     Optional<Payload> otherReading(String subject, byte[] bytes) {
         try {
@@ -78,7 +96,7 @@ final class FramedData {
         try {
             Payload decoded = read(subject, header, bytes);
             Payload.Source schema = Objects.requireNonNull(decoded.schema());
-            if (subject.equals(schema.subject())) {
+            if (subject.equals(schema.subject()) || !decoded.contexts().isEmpty()) {
                 return decoded;
             }
             // Every subject naming strategy but the topic's leaves it open which reading is meant.
@@ -98,14 +116,56 @@ final class FramedData {
 
     private Payload read(String subject, byte @Nullable [] header, byte[] bytes) {
         ByteBuffer data = ByteBuffer.wrap(Framing.join(header, bytes));
-        KnownSchema schema = Framing.read(
+        Lookup found = Framing.read(
                 data,
-                id -> find(subject, id, () -> catalog.byId(subject, id)),
-                guid -> find(subject, guid, () -> catalog.byGuid(subject, guid)));
+                id -> find(subject, id, () -> byId(subject, id)),
+                guid -> find(
+                        subject,
+                        guid,
+                        () -> new Lookup(new KnownSchema(catalog.byGuid(subject, guid)), "", List.of())));
+        KnownSchema schema = found.schema();
+        if (schema == null) {
+            throw new SchemaCatalog.Missing(found.problem());
+        }
         if (bytes.length > (long) maxDecodedMib << 20) {
             throw new UnfitData("it is larger than " + maxDecodedMib + " MiB");
         }
-        return schema.read(subject, data, bytes.length, limit);
+        try {
+            Payload read = schema.read(subject, data, bytes.length, limit, checks);
+            return found.contexts().isEmpty() ? read : read.inOneOf(found.contexts());
+        } catch (UnfitData unfit) {
+            throw found.contexts().isEmpty()
+                    ? unfit
+                    : new UnfitData(
+                            unfit.getMessage() + "; choose one of the contexts " + String.join(", ", found.contexts()));
+        }
+    }
+
+    /** Where the subject itself lacks the id, the registry takes the first context whose subject of that name has it. */
+    private Lookup byId(String subject, int id) {
+        KnownSchema first = new KnownSchema(catalog.byId(subject, id));
+        String chosen = first.source(subject, null).subject();
+        if (first.isIn(subject) || subject.startsWith(":") || chosen == null || !chosen.startsWith(":")) {
+            return new Lookup(first, "", List.of());
+        }
+        List<String> contexts = new ArrayList<>();
+        boolean differ = false;
+        for (String namesake : catalog.namesakes(subject)) {
+            KnownSchema other = find(
+                            namesake, id, () -> new Lookup(new KnownSchema(catalog.byId(namesake, id)), "", List.of()))
+                    .schema();
+            if (other != null && other.isIn(namesake)) {
+                contexts.add(contextOf(namesake));
+                differ |= !other.isLike(first);
+            }
+        }
+        return new Lookup(first, "", differ ? contexts : List.of());
+    }
+
+    /** The context in the name of a subject; empty text for the default one. */
+    static String contextOf(String subject) {
+        int end = subject.startsWith(":.") ? subject.indexOf(':', 1) : -1;
+        return end < 0 ? "" : subject.substring(1, end);
     }
 
     private static Payload bothReadings(Payload decoded, byte[] bytes) {
@@ -125,36 +185,31 @@ final class FramedData {
         return sentence.startsWith("The ") ? "t" + sentence.substring(1) : sentence;
     }
 
-    private KnownSchema find(String subject, Object name, Supplier<SchemaCatalog.Entry> ask) {
+    private Lookup find(String subject, Object name, Supplier<Lookup> ask) {
         if (cachedChars * BYTES_PER_SCHEMA_CHAR > limit.bytes() && lookups.get(List.of(subject, name)) == null) {
             lookups = new LruCache<>(CACHED_LOOKUPS);
             cachedChars = 0;
         }
-        Lookup lookup = lookups.get(List.of(subject, name), unused -> lookUp(ask));
-        KnownSchema schema = lookup.schema();
-        if (schema == null) {
-            throw new SchemaCatalog.Missing(lookup.problem());
-        }
-        return schema;
+        return lookups.get(List.of(subject, name), unused -> lookUp(ask));
     }
 
-    private Lookup lookUp(Supplier<SchemaCatalog.Entry> ask) {
+    private Lookup lookUp(Supplier<Lookup> ask) {
         try {
             if (outage == null) {
-                KnownSchema schema = new KnownSchema(ask.get());
-                cachedChars += schema.chars();
-                return new Lookup(schema, "");
+                Lookup found = ask.get();
+                cachedChars += found.schema() == null ? 0 : found.schema().chars();
+                return found;
             }
         } catch (SchemaCatalog.Missing missing) {
-            return new Lookup(null, String.valueOf(missing.getMessage()));
+            return new Lookup(null, String.valueOf(missing.getMessage()), List.of());
         } catch (SchemaCatalog.Unavailable unavailable) {
             outage = unavailable;
         }
-        return new Lookup(null, String.valueOf(outage.getMessage()));
+        return new Lookup(null, String.valueOf(outage.getMessage()), List.of());
     }
 
-    /** A small long also starts with a zero byte, but would name the schema 0. */
-    private static boolean looksFramed(byte[] bytes) {
+    /** Whether the bytes seem to name a schema. A small long also starts with a zero byte, but would name the schema 0. */
+    public static boolean looksFramed(byte[] bytes) {
         if (bytes.length >= GUID_FRAME_BYTES && bytes[0] == 1) {
             return true;
         }
@@ -164,7 +219,8 @@ final class FramedData {
         return id > 0 && (id < LIKELY_ID_LIMIT || !mayBeNumberOrUuid(bytes));
     }
 
-    private static boolean mayBeNumberOrUuid(byte[] bytes) {
+    /** Whether the bytes could just as well be a long or a UUID. */
+    public static boolean mayBeNumberOrUuid(byte[] bytes) {
         return bytes.length == Long.BYTES
                 || (bytes.length == 2 * Long.BYTES && Guesses.ofBinary(bytes).guess() != null);
     }

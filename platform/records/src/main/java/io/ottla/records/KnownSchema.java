@@ -1,6 +1,7 @@
 package io.ottla.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.codec.CodecCache;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.PlainCodec;
@@ -12,23 +13,24 @@ import io.ottla.schemas.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** A parsed schema of the registry, which reads and writes keys and values. */
+/** A parsed schema of the registry, which reads and writes keys and values. Thread-safe. */
 public final class KnownSchema {
     private final SchemaCatalog.Entry entry;
     private final PlainCodec codec;
 
     /**
-     * Parses the schema.
+     * Parses the schema, unless this process has done so.
      *
      * @throws SchemaCatalog.Missing if it cannot be parsed
      */
     public KnownSchema(SchemaCatalog.Entry entry) {
         this.entry = entry;
         try {
-            codec = PlainCodec.of(entry.type(), entry.text(), entry.references(), entry.fromLevel1());
+            codec = CodecCache.of(entry.type(), entry.text(), entry.references(), entry.fromLevel1());
         } catch (InvalidSchema invalid) {
             throw new SchemaCatalog.Missing("schema " + entry.id() + " cannot be read: " + invalid.getMessage());
         }
@@ -56,9 +58,14 @@ public final class KnownSchema {
         }
     }
 
-    /** Data that shows the fields. */
-    public String sample() {
-        return JsonData.text(codec.sample());
+    /** Data that shows the fields of a Protobuf message, or with null those of the usual record. */
+    public String sample(@Nullable String message) {
+        return JsonData.text(message == null ? codec.sample() : codec.sample(message));
+    }
+
+    /** Reads and writes the bytes behind the schema's id. Its caller checks {@link #ruleInTheWay}. */
+    public PlainCodec codec() {
+        return codec;
     }
 
     /** Its id, and its version in this subject or else in another. */
@@ -77,31 +84,43 @@ public final class KnownSchema {
                         .sum();
     }
 
-    private boolean isIn(String subject) {
+    /** Whether both give the same bytes the same meaning. */
+    boolean isLike(KnownSchema other) {
+        return entry.text().equals(other.entry.text()) && entry.references().equals(other.entry.references());
+    }
+
+    boolean isIn(String subject) {
         return entry.versions().containsKey(subject);
     }
 
-    Payload read(String subject, ByteBuffer data, int size, DecodeLimit limit) {
+    /** With {@code checks}, JSON that breaks its schema has a problem. */
+    Payload read(String subject, ByteBuffer data, int size, DecodeLimit limit, boolean checks) {
         requireNoRule(DataRules.READ);
         PlainCodec.Data read = codec.read(data, limit);
         String format = entry.type() == SchemaType.JSON
                 ? "jsonschema"
                 : entry.type().name().toLowerCase(Locale.ROOT);
-        return new Payload(
-                format,
-                size,
-                JsonData.text(read.json(), limit.sizeFor(size)),
-                false,
-                null,
-                null,
-                source(subject, read.message()),
-                read.branches());
+        Payload shown = Payload.of(format, size, read, source(subject, read.message()), limit);
+        try {
+            if (checks && entry.type() == SchemaType.JSON) {
+                codec.write(read);
+            }
+            return shown;
+        } catch (UnfitData | InvalidSchema refusal) {
+            return shown.withProblem(String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    /** A sentence if the schema has a rule that Ottla cannot execute. */
+    public Optional<String> ruleInTheWay(DataRules rules) {
+        return rules.firstRequired(entry.ruleSet(), Map.of())
+                .map(rule ->
+                        "schema " + entry.id() + " has " + rule + ", which only a client with its executor can follow");
     }
 
     private void requireNoRule(DataRules rules) {
-        rules.firstRequired(entry.ruleSet(), Map.of()).ifPresent(rule -> {
-            throw new UnfitData(
-                    "schema " + entry.id() + " has " + rule + ", which only a client with its executor can follow");
+        ruleInTheWay(rules).ifPresent(why -> {
+            throw new UnfitData(why);
         });
     }
 }

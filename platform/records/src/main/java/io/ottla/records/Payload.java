@@ -5,8 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
+import io.ottla.records.codec.PlainCodec;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param problem why it was not read as it should be
  * @param guess the other reading, if the format is a guess
  * @param schema what it was decoded with
+ * @param omitted names the fields of the bytes that the schema lacks, and the text too
+ * @param contexts those in which the subject has another schema with this id, if there are several
  * @param branches the members in the text that only name the branch of an Avro union
  */
 public record Payload(
@@ -30,6 +35,8 @@ public record Payload(
         @Nullable String problem,
         @Nullable String guess,
         @Nullable Source schema,
+        @Nullable String omitted,
+        List<String> contexts,
         @JsonIgnore Set<String> branches) {
     private static final int MAX_HEX_BYTES = 32 * 1024;
     private static final Set<String> NOT_JSON = Set.of("text", "hex", "uuid");
@@ -47,7 +54,12 @@ public record Payload(
             @Nullable String message) {}
 
     static Payload of(String format, byte[] bytes, String text) {
-        return new Payload(format, bytes.length, text, false, null, null, null, Set.of());
+        return new Payload(format, bytes.length, text, false, null, null, null, null, List.of(), Set.of());
+    }
+
+    static Payload of(String format, int size, PlainCodec.Data data, @Nullable Source schema, DecodeLimit limit) {
+        String text = JsonData.text(data.json(), limit.sizeFor(size));
+        return new Payload(format, size, text, false, null, null, schema, data.omitted(), List.of(), data.branches());
     }
 
     static Payload hex(byte[] bytes) {
@@ -60,21 +72,39 @@ public record Payload(
                 null,
                 null,
                 null,
+                null,
+                List.of(),
                 Set.of());
     }
 
     Payload withProblem(String reason) {
-        return new Payload(format, size, text, truncated, reason, guess, schema, branches);
+        return new Payload(format, size, text, truncated, reason, guess, schema, omitted, contexts, branches);
     }
 
     Payload asGuess(String otherReading) {
-        return new Payload(format, size, text, truncated, problem, otherReading, schema, branches);
+        return new Payload(format, size, text, truncated, problem, otherReading, schema, omitted, contexts, branches);
+    }
+
+    Payload inOneOf(List<String> possible) {
+        String doubt = "The contexts " + String.join(", ", possible)
+                + " each have another schema with this id; choose the context";
+        return new Payload(format, size, text, truncated, problem, doubt, schema, omitted, possible, branches);
     }
 
     Payload truncate(int maxChars) {
         return text.length() <= maxChars
                 ? this
-                : new Payload(format, size, prefix(text, maxChars), true, problem, guess, schema, branches);
+                : new Payload(
+                        format,
+                        size,
+                        prefix(text, maxChars),
+                        true,
+                        problem,
+                        guess,
+                        schema,
+                        omitted,
+                        contexts,
+                        branches);
     }
 
     /** The text, which for long binary data needs the bytes again. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class RecordDecoder {
     private final FramedData framed;
     private @Nullable DescribedMessage keyMessage;
     private @Nullable DescribedMessage valueMessage;
+    private String context = "";
 
     /**
      * A decoder for a node.
@@ -59,6 +61,40 @@ public final class RecordDecoder {
         return this;
     }
 
+    /** Looks ids up in this context of the registry from now on, and returns itself. Empty text lets the registry choose. */
+    public RecordDecoder inContext(String name) {
+        if (name.contains(":")) {
+            throw new UnfitData("a context is a name such as .eu, without colons");
+        }
+        context = name.isEmpty() || name.equals(".") ? "" : (name.startsWith(".") ? ":" : ":.") + name + ":";
+        return this;
+    }
+
+    /** From now on, data of a topic's subject has a problem unless it names a schema and fits it. */
+    public void checkSchemas() {
+        framed.checks = true;
+    }
+
+    /** Whether the key or the value has a problem. Hex takes any bytes, so it is no way to decode them. */
+    public boolean isUndecodable(ConsumerRecord<byte[], byte[]> record) {
+        return Stream.of(true, false).anyMatch(key -> {
+            byte[] bytes = key ? record.key() : record.value();
+            Format format = key ? keys : values;
+            return bytes != null
+                    && show(record, key, bytes, format == Format.HEX ? Format.AUTO : format)
+                                    .problem()
+                            != null;
+        });
+    }
+
+    /** The subject of a record's values, if nothing says what they should be. */
+    public Optional<String> lackingSubject(ConsumerRecord<byte[], byte[]> record) {
+        return Optional.of(subject(record, false))
+                .filter(subject -> valueMessage == null
+                        && (values == Format.AUTO || values == Format.HEX)
+                        && !framed.hasSubject(subject));
+    }
+
     /** The whole record as text. */
     public ShownRecord show(ConsumerRecord<byte[], byte[]> record) {
         if (record instanceof OversizedRecord oversized) {
@@ -70,6 +106,8 @@ public final class RecordDecoder {
                     "Not read: " + oversized.reason(),
                     null,
                     null,
+                    null,
+                    List.of(),
                     Set.of());
             return new ShownRecord(
                     record.partition(), record.offset(), record.timestamp(), null, notRead, List.of(), 0, null);
@@ -136,15 +174,16 @@ public final class RecordDecoder {
 
     private @Nullable Payload show(ConsumerRecord<byte[], byte[]> record, boolean key) {
         byte[] bytes = key ? record.key() : record.value();
-        return bytes == null ? null : fitting(show(record, key, bytes), bytes, limit::requireTreeFits);
+        return bytes == null
+                ? null
+                : fitting(show(record, key, bytes, key ? keys : values), bytes, limit::requireTreeFits);
     }
 
-    private Payload show(ConsumerRecord<byte[], byte[]> record, boolean key, byte[] bytes) {
+    private Payload show(ConsumerRecord<byte[], byte[]> record, boolean key, byte[] bytes, Format format) {
         DescribedMessage message = key ? keyMessage : valueMessage;
         if (message != null) {
             return show(message, bytes);
         }
-        Format format = key ? keys : values;
         if (format != Format.AUTO && format != Format.SCHEMA) {
             return format.show(bytes);
         }
@@ -155,22 +194,21 @@ public final class RecordDecoder {
         }
         Header naming = record.headers().lastHeader(Framing.header(key));
         byte[] header = naming == null ? null : naming.value();
-        return format == Format.SCHEMA
+        return format == Format.SCHEMA || (framed.checks && framed.hasSubject(subject(record, key)))
                 ? framed.showBySchema(subject(record, key), header, bytes)
                 : framed.show(subject(record, key), header, bytes);
     }
 
     private Payload show(DescribedMessage message, byte[] bytes) {
         try {
-            return Payload.of(
-                    "protobuf", bytes, JsonData.text(message.read(bytes, limit), limit.sizeFor(bytes.length)));
+            return Payload.of("protobuf", bytes.length, message.read(bytes, limit), null, limit);
         } catch (UnfitData unfit) {
             return Guesses.of(bytes).withProblem(FramedData.notDecoded(String.valueOf(unfit.getMessage())));
         }
     }
 
-    private static String subject(ConsumerRecord<?, ?> record, boolean key) {
-        return record.topic() + (key ? "-key" : "-value");
+    private String subject(ConsumerRecord<?, ?> record, boolean key) {
+        return context + record.topic() + (key ? "-key" : "-value");
     }
 
     private static Payload show(TopicFormat format, ConsumerRecord<byte[], byte[]> record, boolean key) {

@@ -42,6 +42,11 @@ public interface SchemaCatalog {
         throw new Missing("there is no version " + version + " of " + subject);
     }
 
+    /** The subjects of this name in all contexts, each with its context as in {@code :.eu:orders-value}. */
+    default List<String> namesakes(String subject) {
+        return List.of();
+    }
+
     /**
      * A schema with all that its data needs.
      *

@@ -6,10 +6,7 @@ import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.StatusCodes;
 import akka.util.ByteString;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -22,7 +19,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.text.TextFiles;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -83,33 +79,6 @@ public final class Json {
         } catch (IOException malformed) {
             return Optional.empty();
         }
-    }
-
-    /**
-     * The document in these bytes as one line, as its tree would be written; empty if they are not exactly one. It builds no tree,
-     * which can take forty times the memory (safety rule X1).
-     */
-    public static Optional<String> compact(byte[] bytes) {
-        ByteArrayOutputStream line = new ByteArrayOutputStream(bytes.length);
-        try (JsonParser in = MAPPER.createParser(bytes);
-                JsonGenerator out = MAPPER.createGenerator(line)) {
-            do {
-                JsonToken token = in.nextToken();
-                if (token == null) {
-                    return Optional.empty();
-                } else if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-                    out.writeNumber(in.getDecimalValue());
-                } else {
-                    out.copyCurrentEvent(in);
-                }
-            } while (!in.getParsingContext().inRoot());
-            if (in.nextToken() != null) {
-                return Optional.empty();
-            }
-        } catch (IOException | NumberFormatException malformed) {
-            return Optional.empty();
-        }
-        return Optional.of(line.toString(StandardCharsets.UTF_8));
     }
 
     /** The document in a request's body, which may have any encoding of a user's file; empty if it is not exactly one. */

@@ -165,6 +165,124 @@ class RecordsOnNodeTest {
     }
 
     @Test
+    void aCorrectionKeepsTheBytesAndThePartitionOfItsKey() throws IOException {
+        String key = "{\"type\":\"record\",\"name\":\"Sku\",\"fields\":[{\"name\":\"sku\",\"type\":\"string\"}]%s}";
+        run(0, "topic create shelf --partitions 3");
+        register("shelf-key", key.formatted(""));
+        register("shelf-value", "\"long\"");
+        for (int partition = 0; partition < 3; partition++) {
+            run(
+                    0,
+                    "produce shelf --key-separator = --key-schema --schema --partition " + partition + " --file "
+                            + file("{\"sku\":\"tea\"}=-1"));
+        }
+        register("shelf-key", key.formatted(",\"doc\":\"An article.\""));
+        String wrong = run(0, "tail shelf --json --decode").out();
+
+        for (String options : List.of("--schema", "--schema --key-schema")) {
+            assertThat(run(
+                                    0,
+                                    "produce shelf -q --json " + options + " --file "
+                                            + file(wrong.replace("\"value\":-1", "\"value\":5")))
+                            .err())
+                    .isEmpty();
+        }
+
+        assertThat(run(0, "tail shelf --key-as hex --format %k\\n")
+                        .out()
+                        .lines()
+                        .distinct())
+                .hasSize(1);
+        assertThat(run(0, "tail shelf --decode --format %p:%s\\n").out().lines())
+                .containsExactlyInAnyOrder("0:-1", "0:5", "0:5", "1:-1", "1:5", "1:5", "2:-1", "2:5", "2:5");
+    }
+
+    @Test
+    void aCopyToAnotherTopicOfThatNameIsPlacedByItsKey() throws IOException {
+        run(0, "topic create regrown --partitions 6");
+        run(0, "produce regrown --key-separator = --partition 4 --file " + file("other=1"));
+
+        run(
+                0,
+                "produce regrown --json --file "
+                        + file(
+                                "{\"topic\":\"regrown\",\"partition\":4,\"offset\":0,\"key\":\"cust-7\",\"value\":\"2\"}"));
+
+        assertThat(run(0, "tail regrown --partition 1").out()).isEqualTo("2\n");
+    }
+
+    @Test
+    void recordsThatTheirSchemaDoesNotDecodeAreFoundAndCorrected() throws IOException {
+        register(
+                "broken-value",
+                "{\"type\":\"record\",\"name\":\"R\",\"fields\":[{\"name\":\"name\",\"type\":\"string\"}]}");
+        run(0, "produce broken --schema --file " + file("{\"name\":\"whole\"}\n".repeat(3)));
+        String hex = run(0, "tail broken -n 1 --value-as hex").out().strip();
+        run(0, "produce broken --value-as hex --file " + file(hex.substring(0, hex.length() - 2)));
+        run(0, "produce broken --file " + file("{\"name\":\"plain\"}"));
+
+        CapturedCli found = run(0, "tail broken --from beginning --undecodable --format %o,");
+        assertThat(found.out()).isEqualTo("3,4,");
+        assertThat(found.err()).contains("at the field name", "names no schema");
+        assertThat(run(0, "tail broken --where name=x").err()).contains("partition 0, offset 3", "--undecodable");
+
+        String lines = run(0, "tail broken --undecodable --json")
+                .out()
+                .replaceFirst("\"value\":\"00 [^\"]*\"", "\"value\":{\"name\":\"cut\"}");
+        run(0, "produce broken --json --schema --file " + file(lines));
+        assertThat(run(0, "tail broken --from 5 --value-as schema").out())
+                .isEqualTo("{\"name\":\"cut\"}\n{\"name\":\"plain\"}\n");
+        assertThat(run(0, "tail broken --from 5 --undecodable").out()).isEmpty();
+    }
+
+    @Test
+    void aTopicWithoutASubjectHasNoUndecodableTextAndSaysSo() throws IOException {
+        run(0, "produce unruled --file " + file("text"));
+
+        CapturedCli found = run(0, "tail unruled --undecodable");
+
+        assertThat(found.out()).isEmpty();
+        assertThat(found.err()).contains("No subject unruled-value");
+    }
+
+    @Test
+    void anIdOfTwoContextsIsAGuessUntilOneIsChosen() throws IOException {
+        String schema = "{\"type\":\"record\",\"name\":\"P\",\"fields\":[{\"name\":\"%s\",\"type\":\"int\"}]}";
+        register(":.eu:prices-value", schema.formatted("euros"));
+        register(":.us:prices-value", schema.formatted("dollars"));
+        run(0, "produce prices --subject :.us:prices-value --file " + file("{\"dollars\":7}"));
+
+        assertThat(run(0, "tail prices --decode").err()).contains("guess", ".eu, .us", "--context");
+        CapturedCli chosen = run(0, "tail prices --context .us");
+        assertThat(chosen.out()).isEqualTo("{\"dollars\":7}\n");
+        assertThat(chosen.err()).isEmpty();
+    }
+
+    @Test
+    void unknownProtobufFieldsAreNamedAndNeverDroppedByEncoding() throws IOException {
+        CapturedCli.expect(
+                0,
+                "schema register ahead-value " + file("syntax = \"proto3\"; message M { int32 id = 1; }")
+                        + " --type protobuf --url " + node.httpUrl());
+        run(0, "produce ahead --schema --file " + file("{\"id\":1}"));
+        run(
+                0,
+                "produce ahead --value-as hex --file "
+                        + file(run(0, "tail ahead --value-as hex").out().strip() + "4801"));
+
+        CapturedCli found = run(0, "tail ahead --from 1 --where id=1 --json --decode");
+
+        assertThat(found.err()).contains("[9], which M lacks");
+        assertThat(run(1, "produce ahead --json --schema --file " + file(found.out()))
+                        .err())
+                .contains("would lose them");
+    }
+
+    private static void register(String subject, String schema) throws IOException {
+        CapturedCli.expect(0, "schema register " + subject + " " + file(schema) + " --url " + node.httpUrl());
+    }
+
+    @Test
     void anApplicationsClientConfigNeitherMovesItsGroupNorBeatsTypedOptions() throws Exception {
         String config = " --client-config " + file("""
                 group.id=application
@@ -226,7 +344,8 @@ class RecordsOnNodeTest {
             }
         });
         Predicate<String> serves = url -> new RegistryAddress()
-                .serves(url, new CredentialOptions(), node.kafka().toString());
+                .serves(url, new CredentialOptions(), node.kafka().toString())
+                .orElse(false);
         other.start();
         try {
             assertThat(serves)

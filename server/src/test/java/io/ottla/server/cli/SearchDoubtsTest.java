@@ -27,7 +27,7 @@ class SearchDoubtsTest {
     private static final String DOUBTFUL_SEARCH = " --where at>2026-01-01~or~prcie=1";
     private static final List<String> DOUBTS = List.of(
             "ottla: No record that was read has value.prcie; one has at there.",
-            "ottla: 1 record could not be decoded, and may match after all",
+            "ottla: 1 record could not be decoded, and may match after all; one is at partition 0, offset 1, and --undecodable lists them",
             "ottla: in 1 record a field cannot be compared with the condition's value; beside a time, a number must be epoch milliseconds");
 
     @TempDir
@@ -77,9 +77,13 @@ class SearchDoubtsTest {
         assertThat(ended.get(1, TimeUnit.MINUTES)).isZero();
         // The hint depends on the record with which a poll ended.
         UnaryOperator<String> withoutHint = line -> line.replace("; one has at there", "");
+        // Here one record comes before the doubtful ones.
+        List<String> shifted = DOUBTS.stream()
+                .map(line -> line.replace("offset 1", "offset 2"))
+                .toList();
         assertThat(tail.err().lines().map(withoutHint))
                 .containsExactlyInAnyOrderElementsOf(
-                        DOUBTS.stream().map(withoutHint).toList());
+                        shifted.stream().map(withoutHint).toList());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.ottla.http.rest.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.records.FramedData;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Locale;
@@ -9,24 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * The formats that a client chose for the records that it reads. {@link RecordOutput} renders them.
- *
- * @param key the format of keys, if the client chose one
- * @param value the format of values, likewise
- */
-public record ChosenFormats(Optional<Chosen> key, Optional<Chosen> value) {
-
+/** The formats that a client chose for the keys and values that it reads. {@link RecordOutput} renders them. */
+public record ChosenFormats(Chosen key, Chosen value) {
     private static final Set<String> SCHEMA_FORMATS = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
 
     /**
      * A format that the client chose.
      *
-     * @param name what it is called
      * @param waits whether reading may wait for the schema registry
-     * @param reader the data in a key or value; empty if it is not of the format
+     * @param reader throws an {@link HttpError} if the data is not of the format, or its schema cannot be had
      */
-    public record Chosen(String name, boolean waits, Function<Written, Optional<JsonNode>> reader) {}
+    public record Chosen(boolean waits, Function<Written, Decoded> reader) {}
 
     /**
      * As the query of a call asks for by {@code key_format} and {@code value_format}.
@@ -39,32 +32,82 @@ public record ChosenFormats(Optional<Chosen> key, Optional<Chosen> value) {
 
     /** Whether writing may wait for the schema registry. */
     public boolean waits() {
-        return key.filter(Chosen::waits).isPresent()
-                || value.filter(Chosen::waits).isPresent();
+        return key.waits() || value.waits();
     }
 
-    private static Optional<Chosen> format(Call call, String parameter, Optional<SchemaFormats> schemas) {
-        return call.query(parameter)
-                .map(name -> name.toUpperCase(Locale.ROOT))
-                .filter(name -> !name.equals("AUTO"))
-                .map(name -> DataFormat.named(name)
-                        .map(format -> new Chosen(name, false, written -> format.read(written.bytes())))
-                        .or(() -> schemas.filter(known -> SCHEMA_FORMATS.contains(name))
-                                .map(known -> new Chosen(name, true, written -> decoded(known, name, written))))
-                        .orElseThrow(() -> HttpError.of(
-                                400,
-                                "The query parameter " + parameter
-                                        + " must be AUTO, BINARY, JSON, STRING, AVRO, JSONSCHEMA or PROTOBUF")));
+    /** The same formats, which run an action on any thread when they make a response fail. */
+    public ChosenFormats onFailure(Runnable action) {
+        return new ChosenFormats(watched(key, action), watched(value, action));
     }
 
-    private static Optional<JsonNode> decoded(SchemaFormats schemas, String type, Written written) {
+    private static Chosen watched(Chosen format, Runnable action) {
+        return new Chosen(format.waits(), written -> {
+            try {
+                return format.reader().apply(written);
+            } catch (RuntimeException failure) {
+                if (!(failure instanceof HttpError refused && SchemaFormats.isBadRecord(refused))) {
+                    action.run();
+                }
+                throw failure;
+            }
+        });
+    }
+
+    private static Chosen format(Call call, String parameter, Optional<SchemaFormats> schemas) {
+        return named(call.query(parameter).orElse("AUTO"), schemas)
+                .orElseThrow(() -> HttpError.of(
+                        400,
+                        "The query parameter " + parameter
+                                + " must be AUTO, DECODED, BINARY, JSON, STRING, AVRO, JSONSCHEMA or PROTOBUF"));
+    }
+
+    /** The format of this name, whatever its case. */
+    public static Optional<Chosen> named(String asked, Optional<SchemaFormats> schemas) {
+        String name = asked.toUpperCase(Locale.ROOT);
+        if (name.equals("AUTO")) {
+            return Optional.of(new Chosen(false, written -> detect(written.bytes())));
+        }
+        if (name.equals("DECODED")) {
+            return schemas.map(known -> new Chosen(true, written -> byItsSchema(known, written)));
+        }
+        if (SCHEMA_FORMATS.contains(name)) {
+            return schemas.map(known -> new Chosen(true, written -> known.decode(Optional.of(name), written)));
+        }
+        return DataFormat.named(name)
+                .map(format -> new Chosen(
+                        false,
+                        written -> read(format, written.bytes())
+                                .orElseThrow(() -> HttpError.coded(
+                                        408,
+                                        SchemaFormats.UNDECODABLE,
+                                        "Error reading message: it is not of the format " + name))));
+    }
+
+    /** A number or a UUID may only seem to name a schema. */
+    private static Decoded byItsSchema(SchemaFormats schemas, Written written) {
+        boolean inHeader = written.header() != null;
         try {
-            return Optional.of(schemas.decode(type, written));
+            return inHeader || FramedData.looksFramed(written.bytes())
+                    ? schemas.decode(Optional.empty(), written)
+                    : detect(written.bytes());
         } catch (HttpError refused) {
-            if (!SchemaFormats.isBadRecord(refused) || refused.code() == SchemaFormats.TOO_LARGE) {
+            if (inHeader || refused.isFailure() || !FramedData.mayBeNumberOrUuid(written.bytes())) {
                 throw refused;
             }
-            return Optional.empty();
+            return detect(written.bytes());
         }
+    }
+
+    /** JSON, else text, else base64. A number or a word alone counts as text, because it is rarely meant as JSON. */
+    private static Decoded detect(byte[] bytes) {
+        boolean likeJson = bytes.length > 0 && (bytes[0] == '{' || bytes[0] == '[' || bytes[0] == '"');
+        return (likeJson ? read(DataFormat.JSON, bytes) : Optional.<Decoded>empty())
+                .or(() -> read(DataFormat.STRING, bytes))
+                .or(() -> read(DataFormat.BINARY, bytes))
+                .orElseThrow();
+    }
+
+    private static Optional<Decoded> read(DataFormat format, byte[] bytes) {
+        return format.read(bytes).map(content -> new Decoded(format.name(), content));
     }
 }

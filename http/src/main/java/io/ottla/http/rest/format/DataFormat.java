@@ -2,14 +2,12 @@ package io.ottla.http.rest.format;
 
 import com.fasterxml.jackson.core.Base64Variants;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BinaryNode;
-import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.databind.util.RawValue;
+import io.ottla.records.codec.Bytes;
+import io.ottla.records.codec.JsonData;
 import io.ottla.web.Json;
+import io.ottla.web.endpoint.HttpError;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Locale;
@@ -35,8 +33,8 @@ public enum DataFormat {
         }
 
         @Override
-        public Optional<JsonNode> read(byte[] bytes) {
-            return Optional.of(BinaryNode.valueOf(bytes));
+        public Optional<byte[]> read(byte[] bytes) {
+            return Optional.of(bytes);
         }
     },
 
@@ -48,8 +46,8 @@ public enum DataFormat {
         }
 
         @Override
-        public Optional<JsonNode> read(byte[] bytes) {
-            return Json.compact(bytes).map(text -> new POJONode(new RawValue(text)));
+        public Optional<byte[]> read(byte[] bytes) {
+            return JsonData.compact(bytes);
         }
     },
 
@@ -64,15 +62,8 @@ public enum DataFormat {
         }
 
         @Override
-        public Optional<JsonNode> read(byte[] bytes) {
-            try {
-                return Optional.of(TextNode.valueOf(StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(bytes))
-                        .toString()));
-            } catch (CharacterCodingException notText) {
-                return Optional.empty();
-            }
+        public Optional<byte[]> read(byte[] bytes) {
+            return Bytes.utf8(bytes).map(text -> bytes);
         }
     };
 
@@ -87,24 +78,23 @@ public enum DataFormat {
     }
 
     /**
-     * The bytes to send for this data; null for none.
+     * The bytes to send for this data, which {@link ProducedJson} may have made already; null for none.
      *
-     * @throws DataException if the data does not fit the format
+     * @throws HttpError with 400 if the data does not fit the format
      */
-    public byte @Nullable [] write(@Nullable JsonNode data) throws DataException {
-        if (data == null || data.isNull()) {
+    public byte @Nullable [] write(JsonNode data) {
+        if (Scalars.isAbsent(data)) {
             return null;
         }
         try {
-            return bytesOf(data);
+            return data.isBinary() ? data.binaryValue() : bytesOf(data);
         } catch (IOException unfit) {
-            throw new DataException(
-                    this == BINARY ? "The data is not base64 in a string" : "The data is not a string", unfit);
+            throw HttpError.of(400, this == BINARY ? "The data is not base64 in a string" : "The data is not a string");
         }
     }
 
-    /** The data in these bytes, only to be written; empty if they are not of this format. */
-    public abstract Optional<JsonNode> read(byte[] bytes);
+    /** The {@link Decoded#content} of these bytes; empty if they are not of this format. */
+    public abstract Optional<byte[]> read(byte[] bytes);
 
     abstract byte[] bytesOf(JsonNode data) throws IOException;
 }

@@ -1,7 +1,9 @@
 package io.ottla.http.rest.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.schemas.Framing;
+import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import java.nio.ByteBuffer;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * {@link io.ottla.web.endpoint.Refusal}.
  */
 public interface SchemaFormats {
+    /** The error code of data that is not of its format. */
+    int UNDECODABLE = 40801;
+
     /** The error code of data that expands beyond its limit. */
     int TOO_LARGE = 41301;
 
@@ -25,41 +30,47 @@ public interface SchemaFormats {
     /** Rejects null data with 400 if the field names a schema that does not allow null. */
     void requireNullable(Field field);
 
-    /** The data in a key or value of the registry's wire format. */
-    JsonNode decode(String type, Written written);
+    /** The data in a key or value of the registry's wire format. Without a type, its schema may be of any. */
+    Decoded decode(Optional<String> type, Written written);
+
+    /** The same formats, which refuse data of which a part would be dropped. */
+    default SchemaFormats strict() {
+        return this;
+    }
+
+    /** The formats that a call to produce asks for. */
+    static Optional<SchemaFormats> askedBy(Call call, Optional<SchemaFormats> schemas) {
+        boolean strict = Scalars.flag(TextNode.valueOf(call.query("strict").orElse("false")))
+                .orElseThrow(() -> HttpError.of(400, "The query parameter strict must be true or false"));
+        return strict ? schemas.map(SchemaFormats::strict) : schemas;
+    }
 
     /** The same formats, limited to the subjects that a caller may use. */
     default SchemaFormats limitedTo(Rights rights) {
         return this;
     }
 
-    /**
-     * A key or a value as it was written. It names its schema before the data, or in a header of its record.
-     *
-     * @param subject the topic's subject, which selects the context of a schema id
-     * @param bytes the key or value
-     * @param header the header that may name its schema; null if the record has none
-     */
-    @SuppressWarnings("ArrayRecordComponent") // Handed on from the consumer as they are, and never compared.
-    record Written(String subject, byte[] bytes, byte @Nullable [] header) {
-        /** The key of a record, which has one. */
-        public static Written key(ConsumerRecord<byte[], byte[]> record) {
-            return new Written(record.topic() + "-key", record.key(), header(record, Framing.header(true)));
+    /** The key or the value of a record. It names its schema before the data, or in a header. */
+    record Written(ConsumerRecord<byte[], byte[]> record, boolean key) {
+        /** The key or value; null as in Kafka's record. */
+        public byte[] bytes() {
+            return key ? record.key() : record.value();
         }
 
-        /** The value of a record, which has one. */
-        public static Written value(ConsumerRecord<byte[], byte[]> record) {
-            return new Written(record.topic() + "-value", record.value(), header(record, Framing.header(false)));
+        /** The topic's subject, which selects the context of a schema id. */
+        public String subject() {
+            return record.topic() + (key ? "-key" : "-value");
         }
 
-        private static byte @Nullable [] header(ConsumerRecord<byte[], byte[]> record, String name) {
-            Header header = record.headers().lastHeader(name);
+        /** The header that names its schema; null if the record has none. */
+        public byte @Nullable [] header() {
+            Header header = record.headers().lastHeader(Framing.header(key));
             return header == null ? null : header.value();
         }
 
         /** The schema's name and what is behind it. */
         public ByteBuffer framed() {
-            return ByteBuffer.wrap(Framing.join(header, bytes));
+            return ByteBuffer.wrap(Framing.join(header(), bytes()));
         }
     }
 

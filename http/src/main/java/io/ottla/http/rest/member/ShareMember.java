@@ -41,6 +41,9 @@ public final class ShareMember implements GroupClient {
     /** Those of them that its client was given. */
     private final Set<Place> given = new LinkedHashSet<>();
 
+    /** Whether the last records that it gave out could not be rendered. Set by any thread. */
+    private volatile boolean undelivered;
+
     private long acquisition;
     private long expiredAcquisition;
     private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
@@ -108,6 +111,11 @@ public final class ShareMember implements GroupClient {
         return Optional.of(new Holding(acquisition, acquisition > seen ? give(maxRecords) : List.of(), settled));
     }
 
+    /** Notes that the client did not get the records that were given out last. Any thread may call it. */
+    public void takeBack() {
+        undelivered = true;
+    }
+
     /**
      * Tells the cluster what became of records.
      *
@@ -118,6 +126,11 @@ public final class ShareMember implements GroupClient {
     public Map<TopicPartition, String> acknowledge(Map<Place, AcknowledgeType> types) {
         Map<Place, AcknowledgeType> all = new LinkedHashMap<>(types);
         if (all.isEmpty()) {
+            if (undelivered && !given.isEmpty()) {
+                throw HttpError.coded(
+                        MemberErrors.CONFLICT,
+                        "The last read failed; read the records again, or name those to acknowledge");
+            }
             given.forEach(place -> all.put(place, AcknowledgeType.ACCEPT));
         }
         requireHeld(all.keySet());
@@ -149,6 +162,10 @@ public final class ShareMember implements GroupClient {
                 .limit(maxRecords)
                 .map(one -> one.record().plain())
                 .toList();
+        if (undelivered) {
+            undelivered = false;
+            given.clear();
+        }
         records.forEach(record -> given.add(Place.of(record)));
         return records;
     }

@@ -3,7 +3,6 @@ package io.ottla.http.rest.schema;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.api.SubjectRights;
-import io.ottla.registry.state.Lookups;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaVersion;
@@ -11,6 +10,7 @@ import io.ottla.registry.state.SubjectName;
 import io.ottla.registry.state.VersionKey;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
+import java.util.List;
 import java.util.Map.Entry;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,10 +28,7 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
 
     @Override
     public Entry byGuid(String subject, UUID guid) {
-        return find(
-                "schema " + guid,
-                () -> Lookups.byGuid(registry.seen(), guid)
-                        .or(() -> RegistryFormats.ask(registry, image -> Lookups.byGuid(image, guid))));
+        return find("schema " + guid, () -> RegistryFormats.byGuid(registry, guid));
     }
 
     @Override
@@ -53,6 +50,17 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
         });
     }
 
+    @Override
+    public List<String> namesakes(String subject) {
+        RegistryImage image = registry.seen();
+        return image.contexts().stream()
+                .map(context -> new SubjectName(context, subject))
+                .filter(name -> !image.versions(name).isEmpty()
+                        && rights.may(AclOperation.DESCRIBE, SubjectRights.resource(name)))
+                .map(SubjectName::qualified)
+                .toList();
+    }
+
     /** Whether a subject exists is known only to those who may use it. */
     private SubjectName usable(String subject) {
         SubjectName name = SubjectName.of(subject);
@@ -67,7 +75,7 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
             SchemaVersion schema = lookup.get().orElseThrow(() -> new Missing("there is no " + what));
             RegistryImage image = registry.seen();
             SubjectRights.requireSchema(rights, image, schema);
-            return entry(image, schema);
+            return entry(registry, image, schema, versions(image, schema));
         } catch (Refused refused) {
             throw new Missing(refused.refusal().message());
         } catch (HttpError error) {
@@ -78,11 +86,16 @@ public record RegistryCatalog(SchemaRegistry registry, Rights rights) implements
         }
     }
 
-    private Entry entry(RegistryImage image, SchemaVersion schema) {
+    private SortedMap<String, Integer> versions(RegistryImage image, SchemaVersion schema) {
         SortedMap<String, Integer> versions = new TreeMap<>();
         image.uses(schema.subject().context(), schema.id()).stream()
                 .filter(use -> rights.may(AclOperation.DESCRIBE, SubjectRights.resource(use.subject())))
                 .forEach(use -> versions.merge(use.subject().qualified(), use.version(), Math::max));
+        return versions;
+    }
+
+    static Entry entry(
+            SchemaRegistry registry, RegistryImage image, SchemaVersion schema, SortedMap<String, Integer> versions) {
         return new Entry(
                 schema.id(),
                 schema.content().type(),

@@ -2,11 +2,13 @@ package io.ottla.http.rest.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.ottla.http.rest.format.DataFormat;
+import io.ottla.http.rest.format.Decoded;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Encoded;
 import io.ottla.http.rest.format.SchemaFormats.Field;
 import io.ottla.http.rest.format.SchemaFormats.Written;
+import io.ottla.records.KnownSchema;
+import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.TooLargeData;
 import io.ottla.records.codec.UnfitData;
@@ -16,21 +18,22 @@ import io.ottla.registry.state.Lookups;
 import io.ottla.registry.state.Refused;
 import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.SchemaVersion;
-import io.ottla.registry.state.SubjectName;
 import io.ottla.registry.store.Outcome;
 import io.ottla.schemas.DataRules;
 import io.ottla.schemas.Framing;
+import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.MalformedRecord;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -41,7 +44,6 @@ public final class RegistryFormats implements SchemaFormats {
     /** The setting that accepts null data whatever the schema says. */
     public static final String ALLOW_NULL = "null.request.body.always.publishes.empty.record";
 
-    private static final int UNDECODABLE = 40801;
     private static final int INVALID_SCHEMA = 42205;
     private static final int SERIALIZATION = 42207;
     private static final int UNAVAILABLE = 50002;
@@ -50,55 +52,72 @@ public final class RegistryFormats implements SchemaFormats {
 
     private final SchemaRegistry registry;
     private final SchemaChoice choice;
-    private final Codecs codecs;
     private final boolean allowNull;
     private final Rights rights;
+    private final boolean strict;
 
     /** Formats by the schemas of this registry. */
     public RegistryFormats(SchemaRegistry registry, boolean allowNull) {
-        this.allowNull = allowNull;
-        this.registry = registry;
-        this.codecs = new Codecs(registry);
-        this.choice = new SchemaChoice(registry, codecs);
-        this.rights = Rights.ALL;
+        this(registry, new SchemaChoice(registry), allowNull, Rights.ALL, false);
     }
 
-    private RegistryFormats(RegistryFormats shared, Rights rights) {
-        this.allowNull = shared.allowNull;
-        this.registry = shared.registry;
-        this.codecs = shared.codecs;
-        this.choice = shared.choice;
+    private RegistryFormats(
+            SchemaRegistry registry, SchemaChoice choice, boolean allowNull, Rights rights, boolean strict) {
+        this.registry = registry;
+        this.choice = choice;
+        this.allowNull = allowNull;
         this.rights = rights;
+        this.strict = strict;
     }
 
     @Override
     public RegistryFormats limitedTo(Rights caller) {
-        return new RegistryFormats(this, caller);
+        return new RegistryFormats(registry, choice, allowNull, caller, strict);
     }
 
-    private SchemaVersion permitted(SchemaVersion schema) {
-        SubjectRights.requireSchema(rights, registry.seen(), schema);
-        return schema;
+    @Override
+    public RegistryFormats strict() {
+        return new RegistryFormats(registry, choice, allowNull, rights, true);
+    }
+
+    private KnownSchema permitted(SchemaChoice.Chosen chosen) {
+        SubjectRights.requireSchema(rights, registry.seen(), chosen.schema());
+        try {
+            return new KnownSchema(chosen.entry());
+        } catch (SchemaCatalog.Missing unreadable) {
+            throw HttpError.coded(INVALID_SCHEMA, String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    private byte[] encode(KnownSchema schema, JsonNode data) {
+        try {
+            return schema.codec().encode(data, strict);
+        } catch (InvalidSchema invalid) {
+            throw HttpError.coded(INVALID_SCHEMA, "The schema cannot check data: " + invalid.getMessage());
+        }
     }
 
     @Override
     public Encoded encode(Field field, JsonNode data) {
-        SchemaVersion schema = permitted(choice.of(field, rights));
-        unsupportedRule(DataRules.WRITE, schema).ifPresent(why -> {
-            throw HttpError.coded(SERIALIZATION, why);
+        SchemaChoice.Chosen chosen = choice.of(field, rights);
+        SchemaVersion schema = chosen.schema();
+        KnownSchema known = permitted(chosen);
+        known.ruleInTheWay(DataRules.WRITE).ifPresent(why -> {
+            throw HttpError.coded(SERIALIZATION, "The " + why);
         });
-        byte[] bytes;
         try {
-            bytes = codecs.of(schema).encode(data);
+            return new Encoded(
+                    Framing.withId(schema.id(), encode(known, data)),
+                    SchemaNames.format(schema.content().type()),
+                    schema.subject().qualified(),
+                    schema.id(),
+                    schema.version());
         } catch (UnfitData unfit) {
-            throw HttpError.of(400, String.valueOf(unfit.getMessage()));
+            throw HttpError.of(
+                    400,
+                    "The " + (field.key() ? "key" : "value") + " is refused by schema " + schema.id() + ": "
+                            + unfit.getMessage());
         }
-        return new Encoded(
-                Framing.withId(schema.id(), bytes),
-                SchemaNames.format(schema.content().type()),
-                schema.subject().qualified(),
-                schema.id(),
-                schema.version());
     }
 
     @Override
@@ -114,7 +133,7 @@ public final class RegistryFormats implements SchemaFormats {
             return;
         }
         try {
-            codecs.of(permitted(choice.of(field, rights))).encode(NullNode.getInstance());
+            encode(permitted(choice.of(field, rights)), NullNode.getInstance());
         } catch (UnfitData unfit) {
             throw HttpError.of(
                     400,
@@ -124,47 +143,41 @@ public final class RegistryFormats implements SchemaFormats {
     }
 
     @Override
-    public JsonNode decode(String type, Written written) {
+    public Decoded decode(Optional<String> type, Written written) {
         ByteBuffer framed = written.framed();
-        SchemaVersion schema = permitted(named(SubjectName.of(written.subject()), framed));
-        if (!SchemaNames.format(schema.content().type()).equals(type)) {
-            throw undecodable("its schema is of another kind, "
-                    + SchemaNames.format(schema.content().type()));
-        }
-        unsupportedRule(DataRules.READ, schema).ifPresent(why -> {
-            throw undecodable(why);
-        });
         try {
-            return DataFormat.JSON
-                    .read(codecs.of(schema).decode(framed.slice(), DecodeLimit.OF_NODE))
-                    .orElseThrow(() -> undecodable("The data cannot be represented as JSON"));
+            SchemaChoice.Chosen chosen = choice.namedIn(framed, written.subject());
+            KnownSchema schema = permitted(chosen);
+            String found = SchemaNames.format(chosen.entry().type());
+            if (!type.orElse(found).equals(found)) {
+                throw undecodable("its schema is of another kind, " + found);
+            }
+            schema.ruleInTheWay(DataRules.READ).ifPresent(why -> {
+                throw undecodable(why);
+            });
+            return new Decoded(found, schema.codec().decode(framed.slice(), DecodeLimit.OF_NODE));
+        } catch (MalformedRecord e) {
+            throw undecodable("the record " + e.getMessage());
         } catch (TooLargeData tooLarge) {
             throw HttpError.coded(TOO_LARGE, String.valueOf(tooLarge.getMessage()));
         } catch (UnfitData unfit) {
             throw undecodable(String.valueOf(unfit.getMessage()));
         } catch (HttpError error) {
-            throw error.status() == 422 ? undecodable(error.reason()) : error;
+            throw error.code() == INVALID_SCHEMA ? undecodable(error.reason()) : error;
         }
     }
 
-    /** The schema that the record's id or guid identifies. */
-    private SchemaVersion named(SubjectName subject, ByteBuffer framed) {
+    static Optional<SchemaVersion> byGuid(SchemaRegistry registry, UUID guid) {
+        return Lookups.byGuid(registry.seen(), guid).or(() -> ask(registry, image -> Lookups.byGuid(image, guid)));
+    }
+
+    /** Turns the refusal of a stored schema into HTTP's. */
+    static <T> T refusing(Supplier<T> work) {
         try {
-            return Framing.read(
-                    framed,
-                    id -> choice.byId(subject, id).orElseThrow(() -> undecodable("there is no schema " + id)),
-                    guid -> Lookups.byGuid(registry.seen(), guid)
-                            .or(() -> ask(registry, image -> Lookups.byGuid(image, guid)))
-                            .orElseThrow(() -> undecodable("there is no schema " + guid)));
-        } catch (MalformedRecord e) {
-            throw undecodable("the record " + e.getMessage());
+            return work.get();
+        } catch (Refused refused) {
+            throw HttpError.coded(INVALID_SCHEMA, refused.refusal().message());
         }
-    }
-
-    private static Optional<String> unsupportedRule(DataRules rules, SchemaVersion schema) {
-        return rules.firstRequired(schema.content().ruleSet(), Map.of())
-                .map(rule -> "Schema " + schema.id() + " has " + rule
-                        + ", which the REST proxy cannot execute; use a client that has the executor");
     }
 
     /** What a question about the newest state is answered with. */
@@ -204,7 +217,7 @@ public final class RegistryFormats implements SchemaFormats {
                 SERIALIZATION, "The data is to be " + asked + ", but its schema is of the kind " + found);
     }
 
-    private static HttpError undecodable(String why) {
+    static HttpError undecodable(String why) {
         return HttpError.coded(408, UNDECODABLE, "Error reading message: " + why);
     }
 }

@@ -1,6 +1,8 @@
 package io.ottla.http.rest.schema;
 
 import io.ottla.http.rest.format.SchemaFormats.Field;
+import io.ottla.records.KnownSchema;
+import io.ottla.records.SchemaCatalog;
 import io.ottla.registry.SchemaRegistry;
 import io.ottla.registry.api.SubjectRights;
 import io.ottla.registry.state.ContextSearch;
@@ -12,75 +14,124 @@ import io.ottla.registry.state.SchemaContent;
 import io.ottla.registry.state.SchemaMemory;
 import io.ottla.registry.state.SchemaVersion;
 import io.ottla.registry.state.SubjectName;
+import io.ottla.schemas.Framing;
 import io.ottla.schemas.LruCache;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the schema of a key or value: the text that the client sends, which is registered, or the id, version or
- * subject that it names. Choices are cached; a choice by subject or version expires after 1 s. Thread-safe.
+ * Finds the schema of a key or value: the text that the client sends, which is registered, or the id, guid, version or subject that is
+ * named. A choice holds until the registry's state changes. Thread-safe.
  */
 final class SchemaChoice {
     private static final int CACHED_CHOICES = 1_000;
-    private static final long LATEST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How old the known state may be, and how long a newer one is waited for. */
+    private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final SchemaRegistry registry;
-    private final Codecs codecs;
     private final Lookups lookups;
     private final Registration registration;
-    private final LruCache<Field, Chosen> chosen = SchemaMemory.cache(
+    private final LruCache<Object, Chosen> chosen = SchemaMemory.cache(
             CACHED_CHOICES,
             0.5,
-            (field, choice) -> field.schema().orElse("").length()
-                    + choice.schema().content().text().length());
-    private final LruCache<List<Object>, Boolean> resolvedIds = new LruCache<>(CACHED_CHOICES);
+            (name, choice) ->
+                    (name instanceof Field field ? field.schema().orElse("").length() : 0)
+                            + choice.entry().text().length());
+    private volatile @Nullable Refresh refresh;
 
-    SchemaChoice(SchemaRegistry registry, Codecs codecs) {
+    SchemaChoice(SchemaRegistry registry) {
         this.registry = registry;
-        this.codecs = codecs;
         this.lookups = new Lookups(registry.schemas());
         this.registration = registry.registration();
     }
 
-    private record Chosen(SchemaVersion schema, long atNanos, boolean lasting) {
-        boolean holds() {
-            return lasting || System.nanoTime() - atNanos < LATEST_NANOS;
+    /** A schema, and the state in which it was chosen. */
+    record Chosen(SchemaVersion schema, SchemaCatalog.Entry entry, Reference<RegistryImage> state) {}
+
+    private record Refresh(long atNanos, CompletableFuture<?> done) {}
+
+    Chosen of(Field field, Rights rights) {
+        boolean exact = field.schema().isPresent() || field.schemaId().isPresent();
+        Chosen choice = cached(field, exact, () -> choose(field, rights));
+        String found = SchemaNames.format(choice.entry().type());
+        if (!field.type().orElse(found).equals(found)) {
+            throw RegistryFormats.otherKind(field.type().orElseThrow(), found);
         }
+        return choice;
     }
 
-    SchemaVersion of(Field field, Rights rights) {
-        @Nullable Chosen before = chosen.get(field);
-        if (before != null && before.holds()) {
-            return before.schema();
-        }
-        SchemaVersion schema = choose(field, rights);
-        field.type().ifPresent(asked -> {
-            String found = SchemaNames.format(schema.content().type());
-            if (!found.equals(asked)) {
-                throw RegistryFormats.otherKind(asked, found);
-            }
-        });
-        boolean lasting = field.schema().isPresent() || field.schemaId().isPresent();
-        chosen.put(field, new Chosen(schema, System.nanoTime(), lasting));
-        return schema;
+    /** The schema that a record names; the subject selects the context of an id. Leaves the buffer at the data. */
+    Chosen namedIn(ByteBuffer framed, String subject) {
+        return Framing.read(
+                framed,
+                id -> cached(
+                        List.of(subject, id),
+                        true,
+                        () -> byId(SubjectName.of(subject), id)
+                                .orElseThrow(() -> RegistryFormats.undecodable("there is no schema " + id))),
+                guid -> cached(
+                        guid,
+                        true,
+                        () -> RegistryFormats.byGuid(registry, guid)
+                                .orElseThrow(() -> RegistryFormats.undecodable("there is no schema " + guid))));
     }
 
-    /** A schema by id, in the context that the subject selects. Only the first call for a pair may wait for the log. */
-    Optional<SchemaVersion> byId(SubjectName subject, int id) {
-        List<Object> key = List.of(subject, id);
-        Optional<SchemaVersion> found =
-                resolvedIds.get(key) == null ? Optional.empty() : ContextSearch.findById(registry.seen(), subject, id);
-        if (found.isEmpty()) {
-            found = RegistryFormats.await(registry.byId(subject, id));
-            found.ifPresent(schema -> resolvedIds.put(key, true));
+    /** An {@code exact} name keeps its version while the registry has that unchanged, so it outlasts an outage. */
+    private Chosen cached(Object name, boolean exact, Supplier<SchemaVersion> choose) {
+        Chosen before = chosen.get(name);
+        RegistryImage image = before == null ? registry.seen() : recent();
+        if (before != null && before.state().refersTo(image)) {
+            return before;
         }
-        return found;
+        SchemaVersion schema = Optional.ofNullable(exact ? before : null)
+                .map(Chosen::schema)
+                .filter(former ->
+                        image.version(former.key()).filter(former::equals).isPresent())
+                .orElseGet(choose);
+        Chosen choice = new Chosen(
+                schema, RegistryFormats.refusing(() -> entry(registry.seen(), schema)), new WeakReference<>(image));
+        chosen.put(name, choice);
+        return choice;
+    }
+
+    /** The registry learns what other nodes have changed only when it is asked. While it does not answer, the known state counts. */
+    private RegistryImage recent() {
+        Refresh last = refresh;
+        if (last == null || (last.done().isDone() && System.nanoTime() - last.atNanos() > FRESH_NANOS)) {
+            last = new Refresh(
+                    System.nanoTime(),
+                    registry.read(image -> true).handle((read, failure) -> true).toCompletableFuture());
+            refresh = last;
+        }
+        long leftNanos = last.done().isDone() ? 0 : last.atNanos() + FRESH_NANOS - System.nanoTime();
+        if (leftNanos > 0) {
+            last.done()
+                    .thenRun(() -> {})
+                    .completeOnTimeout(null, leftNanos, TimeUnit.NANOSECONDS)
+                    .join();
+        }
+        return registry.seen();
+    }
+
+    private SchemaCatalog.Entry entry(RegistryImage image, SchemaVersion schema) {
+        return RegistryCatalog.entry(registry, image, schema, Collections.emptySortedMap());
+    }
+
+    private Optional<SchemaVersion> byId(SubjectName subject, int id) {
+        return RegistryFormats.await(registry.byId(subject, id));
     }
 
     private SchemaVersion choose(Field field, Rights rights) {
@@ -128,7 +179,10 @@ final class SchemaChoice {
 
     private SubjectName subjectByName(RegistryImage image, Field field, SchemaContent content) {
         SchemaVersion unregistered = new SchemaVersion(SubjectName.GLOBAL, 1, 0, content, false, 0);
-        return SchemaNames.subject(field, codecs.make(image, unregistered).recordName());
+        // This refuses a text that is no schema.
+        registry.schemas().read(image, unregistered);
+        return SchemaNames.subject(
+                field, new KnownSchema(entry(image, unregistered)).codec().recordName());
     }
 
     private Optional<SchemaVersion> find(RegistryImage image, SubjectName subject, SchemaContent content) {

@@ -3,7 +3,6 @@ package io.ottla.http.rest.stream;
 import akka.NotUsed;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.ottla.http.rest.format.DataException;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.limits.ReadMemory;
@@ -171,7 +170,7 @@ public final class RecordStreams {
             try {
                 byte[] key = DataFormat.BINARY.write(TextNode.valueOf(text));
                 return key == null ? new byte[0] : key;
-            } catch (DataException e) {
+            } catch (HttpError unfit) {
                 throw HttpError.of(400, "The query parameter key must be base64 where key_format is BINARY");
             }
         });

@@ -2,8 +2,8 @@ package io.ottla.http.rest.v2;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.format.DataException;
 import io.ottla.http.rest.format.DataFormat;
+import io.ottla.http.rest.format.ProducedJson;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ record V2Batch(
             String format,
             ByteString bytes,
             Optional<SchemaFormats> schemas) {
-        JsonNode body = V2Body.object(bytes, FIELDS);
+        JsonNode body = V2Body.object(ProducedJson.batch(bytes, format), FIELDS);
         partition.ifPresent(id -> requirePartition(id, partitions));
         Set<String> fields = partition.isPresent() ? Set.of("key", "value") : Set.of("key", "value", "partition");
         Side keys = Side.of(topic, true, format, body, schemas);
@@ -113,11 +113,7 @@ record V2Batch(
             if (plain.isEmpty()) {
                 return bySchema(data);
             }
-            try {
-                return plain.get().write(data);
-            } catch (DataException e) {
-                throw HttpError.of(400, String.valueOf(e.getMessage()));
-            }
+            return plain.get().write(data);
         }
 
         private byte[] bySchema(JsonNode data) {

@@ -18,7 +18,12 @@ final class V2Body {
 
     /** The object in these bytes, with no fields but these. */
     static JsonNode object(ByteString bytes, Set<String> fields) {
-        JsonNode node = Json.parse(bytes).orElseThrow(() -> HttpError.of(400, "Malformed JSON"));
+        return object(Json.parse(bytes), fields);
+    }
+
+    /** The same for what was parsed. */
+    static JsonNode object(Optional<JsonNode> parsed, Set<String> fields) {
+        JsonNode node = parsed.orElseThrow(() -> HttpError.of(400, "Malformed JSON"));
         if (!node.isObject()) {
             throw invalid("The request body must be a JSON object");
         }

@@ -48,12 +48,14 @@ final class V2Produce {
                                 "/topics/{topic_name}",
                                 "Produce records to a topic",
                                 call -> produce(call, OptionalInt.empty()))
+                        .asking("strict")
                         .taking("V2ProduceRequest")
                         .answering("V2ProduceResponse"),
                 Endpoint.post(
                                 "/topics/{topic_name}/partitions/{partition_id}",
                                 "Produce records to a partition",
                                 call -> produce(call, OptionalInt.of(call.number("partition_id"))))
+                        .asking("strict")
                         .taking("V2ProduceRequest")
                         .answering("V2ProduceResponse"));
     }
@@ -66,9 +68,11 @@ final class V2Produce {
         String format = V2Types.producedFormat(call);
         var type = V2Types.answer(call);
         String topic = call.parameter("topic_name");
+        Optional<SchemaFormats> asked = SchemaFormats.askedBy(call, schemas);
         return call.records()
+                .thenApply(ByteString::compact)
                 .thenCompose(bytes -> send(
-                        topic, bytes, partitions -> V2Batch.of(topic, partition, partitions, format, bytes, schemas)))
+                        topic, bytes, partitions -> V2Batch.of(topic, partition, partitions, format, bytes, asked)))
                 .thenApply(answer -> Json.response(statusOf(answer), type, answer))
                 .exceptionally(failure -> {
                     throw KafkaFailures.translate(failure);

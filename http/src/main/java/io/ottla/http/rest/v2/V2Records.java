@@ -1,36 +1,34 @@
 package io.ottla.http.rest.v2;
 
+import akka.http.javadsl.model.HttpEntities;
 import akka.http.javadsl.model.HttpResponse;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import io.ottla.http.rest.format.DataFormat;
+import akka.util.ByteString;
+import io.ottla.http.rest.format.ChosenFormats;
+import io.ottla.http.rest.format.ChosenFormats.Chosen;
+import io.ottla.http.rest.format.Decoded;
+import io.ottla.http.rest.format.JsonBuffer;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.format.SchemaFormats.Written;
 import io.ottla.http.rest.member.MemberConsumer;
 import io.ottla.http.rest.member.Receipt;
 import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
-import io.ottla.web.Json;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.jspecify.annotations.Nullable;
 
 /** Reads records for a consumer instance, in the format it was created with. */
 final class V2Records {
     private static final int WRONG_FORMAT = 40601;
-    private static final int UNDECODABLE = 40801;
-    private static final int UNDECODABLE_STATUS = 408;
     private static final long MAX_WAIT_MILLIS = 50_000;
     private static final long DEFAULT_WAIT_MILLIS = 1_000;
     private static final int MAX_RECORDS = 100_000;
+    private static final int FIRST_BYTES = 8 << 10;
 
     private final Optional<SchemaFormats> schemas;
 
@@ -46,7 +44,8 @@ final class V2Records {
                 consumer.descriptor().settings().waitMillis());
         long bytes = call.queryNumber("max_bytes").filter(limit -> limit > 0).orElse(Long.MAX_VALUE);
         List<ConsumerRecord<byte[], byte[]>> records = consumer.read(receipt, wait, MAX_RECORDS, bytes);
-        return Json.response(200, V2Types.of(format), entries(format, consumer, records));
+        return HttpResponse.create()
+                .withEntity(HttpEntities.create(V2Types.of(format), entries(format, consumer, records)));
     }
 
     /** The smaller of the query's and the instance's timeout. A value below 1 counts as not given. */
@@ -62,34 +61,31 @@ final class V2Records {
      * Decodes records up to the first error, or until the text that schemas give reaches its limit, and leaves the rest to the next read.
      * An error in the first record fails the read. Only a seek passes that record, because it may be sound: its schema may be missing.
      */
-    private ArrayNode entries(String format, MemberConsumer consumer, List<ConsumerRecord<byte[], byte[]>> records) {
-        ArrayNode entries = Json.object().arrayNode();
-        long chars = 0;
-        for (ConsumerRecord<byte[], byte[]> record : records) {
-            if (chars > DecodeLimit.OF_NODE.bytes()) {
-                consumer.takeBack(records.subList(entries.size(), records.size()));
-                break;
+    private ByteString entries(String format, MemberConsumer consumer, List<ConsumerRecord<byte[], byte[]>> records) {
+        JsonBuffer json = new JsonBuffer(FIRST_BYTES).raw("[");
+        int written = 0;
+        try {
+            Chosen chosen = ChosenFormats.named(format, schemas)
+                    .orElseGet(() -> new Chosen(false, unread -> {
+                        throw HttpError.coded(
+                                408, SchemaFormats.UNDECODABLE, "Error reading message: there is no schema registry");
+                    }));
+            for (;
+                    written < records.size() && !(chosen.waits() && json.size() > DecodeLimit.OF_NODE.bytes());
+                    written++) {
+                write(json, written == 0 ? "" : ",", chosen, records.get(written));
             }
-            try {
-                if (DataFormat.named(format).isPresent()) {
-                    entries.add(entry(format, record));
-                } else {
-                    String entry = Json.text(entry(format, record));
-                    chars += entry.length();
-                    entries.addRawValue(new RawValue(entry));
-                }
-            } catch (HttpError refused) {
-                consumer.takeBack(records.subList(entries.size(), records.size()));
-                if (entries.isEmpty()) {
-                    throw SchemaFormats.isBadRecord(refused) ? withPlace(refused, record) : refused;
-                }
-                break;
-            } catch (RuntimeException failure) {
+        } catch (HttpError refused) {
+            if (written == 0) {
                 consumer.takeBack(records);
-                throw failure;
+                throw SchemaFormats.isBadRecord(refused) ? withPlace(refused, records.get(0)) : refused;
             }
+        } catch (RuntimeException failure) {
+            consumer.takeBack(records);
+            throw failure;
         }
-        return entries;
+        consumer.takeBack(records.subList(written, records.size()));
+        return json.raw("]").result();
     }
 
     private static HttpError withPlace(HttpError refused, ConsumerRecord<byte[], byte[]> record) {
@@ -102,14 +98,29 @@ final class V2Records {
                         + ". To skip this record, post the offset " + (record.offset() + 1) + " to .../positions.");
     }
 
-    private ObjectNode entry(String format, ConsumerRecord<byte[], byte[]> record) {
+    /** Writes nothing if it fails. */
+    private static void write(JsonBuffer json, String separator, Chosen format, ConsumerRecord<byte[], byte[]> record) {
         if (record instanceof OversizedRecord oversized) {
             throw HttpError.coded(SchemaFormats.TOO_LARGE, oversized.reason());
         }
-        ObjectNode entry = Json.object().put("topic", record.topic());
-        entry.set("key", record.key() == null ? NullNode.getInstance() : data(format, Written.key(record)));
-        entry.set("value", record.value() == null ? NullNode.getInstance() : data(format, Written.value(record)));
-        return entry.put("partition", record.partition()).put("offset", record.offset());
+        Decoded key = data(format, new Written(record, true));
+        Decoded value = data(format, new Written(record, false));
+        json.raw(separator)
+                .raw("{\"topic\":")
+                .string(record.topic())
+                .raw(",\"key\":")
+                .data(key)
+                .raw(",\"value\":")
+                .data(value);
+        json.raw(",\"partition\":")
+                .number(record.partition())
+                .raw(",\"offset\":")
+                .number(record.offset())
+                .raw("}");
+    }
+
+    private static @Nullable Decoded data(Chosen format, Written written) {
+        return written.bytes() == null ? null : format.reader().apply(written);
     }
 
     private static void requireAccepted(Call call, String format) {
@@ -118,20 +129,5 @@ final class V2Records {
                     WRONG_FORMAT,
                     "The requested embedded data format does not match the deserializer for this consumer instance");
         }
-    }
-
-    private JsonNode data(String format, Written written) {
-        Optional<DataFormat> plain = DataFormat.named(format);
-        if (plain.isPresent()) {
-            return plain.get().read(written.bytes()).orElseThrow(V2Records::undecodable);
-        }
-        return schemas.orElseThrow(V2Records::undecodable).decode(format.toUpperCase(Locale.ROOT), written);
-    }
-
-    private static HttpError undecodable() {
-        return HttpError.coded(
-                UNDECODABLE_STATUS,
-                UNDECODABLE,
-                "Error reading message: it is not in the format of this consumer instance");
     }
 }

@@ -1,7 +1,6 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.format.DataException;
 import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.web.endpoint.HttpError;
@@ -41,11 +40,7 @@ record DataParts(Optional<SchemaFormats> schemas) {
     private static DataPart plain(String type, JsonNode data) {
         DataFormat format =
                 DataFormat.named(type).orElseThrow(() -> HttpError.of(400, "The type " + type + " is not known"));
-        try {
-            return new DataPart(format.write(data.isMissingNode() ? null : data), type, Optional.empty());
-        } catch (DataException e) {
-            throw HttpError.of(400, String.valueOf(e.getMessage()));
-        }
+        return new DataPart(format.write(data), type, Optional.empty());
     }
 
     private DataPart bySchema(String topic, boolean key, Optional<String> type, JsonNode field, JsonNode data) {
@@ -88,8 +83,8 @@ record DataParts(Optional<SchemaFormats> schemas) {
     /** The bytes of a header's value; null for none. */
     static byte @Nullable [] base64(JsonNode data) {
         try {
-            return DataFormat.BINARY.write(data.isMissingNode() ? null : data);
-        } catch (DataException e) {
+            return DataFormat.BINARY.write(data);
+        } catch (HttpError notBase64) {
             throw HttpError.of(400, "The value of a header must be base64 in a string");
         }
     }

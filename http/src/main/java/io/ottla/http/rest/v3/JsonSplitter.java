@@ -2,6 +2,7 @@ package io.ottla.http.rest.v3;
 
 import akka.stream.scaladsl.Framing.FramingException;
 import io.ottla.text.TextChunks;
+import io.ottla.web.JsonStrings;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -96,7 +97,7 @@ final class JsonSplitter {
             } else if (inString && current == '\\') {
                 escaped = true;
             } else if (inString) {
-                position = nextQuoteOrEscape(chunk, position);
+                position = JsonStrings.nextQuoteOrEscape(chunk, position);
             } else if (current == '{') {
                 depth++;
             } else if (current == '}' && --depth == 0) {
@@ -104,15 +105,5 @@ final class JsonSplitter {
             }
         }
         return false;
-    }
-
-    /** Most bytes of a record are in strings, so this loop touches no field. */
-    private static int nextQuoteOrEscape(byte[] bytes, int from) {
-        for (int i = from; i < bytes.length; i++) {
-            if (bytes[i] == '"' || bytes[i] == '\\') {
-                return i;
-            }
-        }
-        return bytes.length;
     }
 }

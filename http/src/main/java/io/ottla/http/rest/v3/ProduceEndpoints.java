@@ -11,6 +11,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.web.EndlessBody;
@@ -20,26 +21,29 @@ import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /** Producing: any number of records over one request, or a few with one answer. */
 final class ProduceEndpoints {
     private static final String RECORDS = "/v3/clusters/{cluster_id}/topics/{topic_name}/records";
 
     private final ClusterAccess cluster;
-    private final Supplier<ProduceFlow> flow;
-    private final Supplier<ProduceBatch> batch;
+    private final Function<Call, ProduceFlow> flow;
+    private final Function<Call, ProduceBatch> batch;
 
     ProduceEndpoints(
             ClusterAccess cluster,
             RecordSender sender,
-            DataParts parts,
+            Optional<SchemaFormats> schemas,
             RestSettings settings,
             ProduceThrottle throttle) {
         this.cluster = cluster;
-        this.flow = () -> new ProduceFlow(new RecordProducer(sender, parts, throttle), settings.longestProduce());
-        this.batch = () -> new ProduceBatch(new RecordProducer(sender, parts, throttle));
+        Function<Call, RecordProducer> producer =
+                call -> new RecordProducer(sender, new DataParts(SchemaFormats.askedBy(call, schemas)), throttle);
+        this.flow = call -> new ProduceFlow(producer.apply(call), settings.longestProduce());
+        this.batch = producer.andThen(ProduceBatch::new);
     }
 
     List<Endpoint> endpoints() {
@@ -49,22 +53,25 @@ final class ProduceEndpoints {
                                 "Produce records, one answer line for each as it is acknowledged",
                                 cluster.in(this::stream))
                         .taking("ProduceRequest")
+                        .asking("strict")
                         .answering("ProduceResponse"),
                 Endpoint.get(
                                 RECORDS + ":produce",
                                 "Produce over a WebSocket: records in its messages, an answer message for each",
                                 cluster.in(this::socket))
+                        .asking("strict")
                         .answering("ProduceResponse"),
                 Endpoint.post(RECORDS + ":batch", "Produce up to ten records", cluster.writing(this::batch))
                         .taking("ProduceBatchRequest")
                         .with(207)
+                        .asking("strict")
                         .answering("ProduceBatchResponse"));
     }
 
     private CompletionStage<HttpResponse> stream(Call call, Links links) {
         ClusterAccess.requireJsonBody(call);
         String topic = call.parameter("topic_name");
-        return flow.get()
+        return flow.apply(call)
                 .to(links.clusterId(), topic, Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> HttpResponse.create()
                         .withEntity(HttpEntities.createChunked(
@@ -76,7 +83,7 @@ final class ProduceEndpoints {
         WebSocketUpgrade upgrade = call.request()
                 .getAttribute(AttributeKeys.webSocketUpgrade)
                 .orElseThrow(() -> HttpError.of(400, "This path is for WebSockets; POST to .../records instead"));
-        return flow.get()
+        return flow.apply(call)
                 .to(links.clusterId(), call.parameter("topic_name"), Exchange.of(call.request())::holdsRecord)
                 .thenApply(answers -> upgrade.handleMessagesWith(Flow.<Message>create()
                         .flatMapConcat(ProduceEndpoints::bytes)
@@ -94,6 +101,6 @@ final class ProduceEndpoints {
     }
 
     private CompletionStage<HttpResponse> batch(Call call, Links links, JsonNode body) {
-        return batch.get().send(links.clusterId(), call.parameter("topic_name"), body);
+        return batch.apply(call).send(links.clusterId(), call.parameter("topic_name"), body);
     }
 }

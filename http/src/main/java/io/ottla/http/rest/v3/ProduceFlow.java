@@ -6,6 +6,7 @@ import akka.stream.javadsl.Flow;
 import akka.stream.scaladsl.Framing.FramingException;
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.http.rest.format.ProducedJson;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.web.Json;
 import io.ottla.web.NoRoomForBody;
@@ -86,7 +87,7 @@ final class ProduceFlow {
     }
 
     private CompletionStage<ByteString> produce(String clusterId, String topic, int partitions, ByteString json) {
-        Optional<JsonNode> request = Json.parse(json);
+        Optional<JsonNode> request = ProducedJson.record(json);
         if (request.isEmpty()) {
             return CompletableFuture.completedFuture(line(notJson()));
         }

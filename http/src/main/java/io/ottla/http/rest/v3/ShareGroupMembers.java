@@ -131,9 +131,10 @@ final class ShareGroupMembers {
                             ? StreamAnswer.explained(
                                     call,
                                     cluster.readMemory(),
-                                    format,
+                                    format.onFailure(member::takeBack),
                                     records(call, id(call), StreamAnswer.limit(call)))
-                            : RecordPage.response("KafkaRecord", self, format, member.read(wait, most)));
+                            : RecordPage.response(
+                                    "KafkaRecord", self, format.onFailure(member::takeBack), member.read(wait, most)));
         });
     }
 

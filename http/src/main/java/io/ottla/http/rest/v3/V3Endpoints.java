@@ -43,9 +43,8 @@ public final class V3Endpoints {
                         new GroupEndpoints(cluster, groups).endpoints(),
                         new LagEndpoints(cluster, groups).endpoints(),
                         new AclEndpoints(cluster).endpoints(),
-                        RecordSender.needingWrite(new ProduceEndpoints(
-                                        cluster, sender, new DataParts(schemas), kafka.settings(), throttle)
-                                .endpoints()),
+                        RecordSender.needingWrite(
+                                new ProduceEndpoints(cluster, sender, schemas, kafka.settings(), throttle).endpoints()),
                         new ReadEndpoints(cluster, new StreamEndpoints(streams, schemas)).endpoints(),
                         new GroupMembers(cluster, members, schemas).endpoints(),
                         new ShareGroupMembers(cluster, members, schemas).endpoints(),

@@ -2,6 +2,7 @@ package io.ottla.http.rest.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.Test;
 
 class RecordOutputTest {
     private static final ActorSystem<Void> SYSTEM = ActorSystem.create(Behaviors.empty(), "records");
-    private static final ChosenFormats DETECTED = new ChosenFormats(Optional.empty(), Optional.empty());
+    private static final ChosenFormats DETECTED =
+            ChosenFormats.of(new Call(HttpRequest.GET("/records"), Map.of(), SYSTEM), Optional.empty());
 
     @AfterAll
     static void stop() {
@@ -45,27 +47,27 @@ class RecordOutputTest {
     @Test
     void tellsOfDataThatIsNotOfTheFormatThatWasAskedFor() {
         assertThat(written("AVRO", HttpError.coded(408, 40801, "no id")))
-                .contains("\"value\":{\"error_code\":40801,\"message\":\"The data is not of the format AVRO\"}");
+                .contains("\"value\":{\"error_code\":40801,\"message\":\"no id\",\"size\":1,\"bytes\":\"AQ==\"}");
     }
 
     @Test
     void namesTheLimitThatDataExceeds() {
         assertThat(written("AVRO", HttpError.coded(SchemaFormats.TOO_LARGE, "the limit")))
-                .contains("\"value\":{\"error_code\":41301,\"message\":\"the limit\",\"size\":1}");
+                .contains("\"value\":{\"error_code\":41301,\"message\":\"the limit\",\"size\":1,\"bytes\":\"AQ==\"}");
     }
 
     @Test
     void smallRecordsExpandOnlyToTheLimitTogether() {
         JsonNode large = TextNode.valueOf("x".repeat((int) (DecodeLimit.OF_NODE.bytes() * 0.6)));
         ChosenFormats expanding = new ChosenFormats(
-                Optional.empty(), Optional.of(new ChosenFormats.Chosen("AVRO", true, written -> Optional.of(large))));
+                DETECTED.key(), new ChosenFormats.Chosen(true, written -> new Decoded("AVRO", Json.bytes(large))));
 
         ByteString output =
                 RecordOutput.all(expanding, Collections.nCopies(3, record(0, null, new byte[1])), record -> "", "\n");
 
         assertThat(output.size())
                 .isBetween(2 * large.asText().length(), 3 * large.asText().length());
-        assertThat(output.takeRight(200).utf8String()).contains("41301", "read fewer records");
+        assertThat(output.takeRight(300).utf8String()).contains("41301", "read fewer records", "\"bytes\":\"AA==\"");
     }
 
     @Test
@@ -73,6 +75,20 @@ class RecordOutputTest {
         assertThatThrownBy(() -> written("AVRO", HttpError.coded(50002, "The schema registry does not answer")))
                 .isInstanceOf(HttpError.class)
                 .hasMessageContaining("does not answer");
+    }
+
+    @Test
+    void reportsOnlyTheFailuresThatEndAResponse() {
+        List<Integer> reported = new ArrayList<>();
+        Call call = new Call(HttpRequest.GET("/records?value_format=AVRO"), Map.of(), SYSTEM);
+        for (int code : List.of(40801, 40301, 50002)) {
+            ChosenFormats watched = ChosenFormats.of(call, Optional.of(refusing(HttpError.coded(code, "no"))))
+                    .onFailure(() -> reported.add(code));
+            Throwable failure = catchThrowable(() -> RecordOutput.one(watched, record(0, null, new byte[1])));
+
+            assertThat(failure != null).isEqualTo(reported.contains(code));
+        }
+        assertThat(reported).containsExactly(40301, 50002);
     }
 
     @Test
@@ -166,7 +182,7 @@ class RecordOutputTest {
             }
 
             @Override
-            public JsonNode decode(String type, Written written) {
+            public Decoded decode(Optional<String> type, Written written) {
                 throw refusal;
             }
         };

@@ -107,6 +107,17 @@ final class AvroMeanings {
             case "duration" -> duration(value, path);
             default -> Bytes.of(value, path);
         };
+        return ofSize(type, bytes, path);
+    }
+
+    /** Whether the type is stored as bytes that have a meaning. */
+    static boolean isMoreThanBytes(Schema type) {
+        return (type.getType() == Schema.Type.BYTES || type.getType() == Schema.Type.FIXED)
+                && !name(type).isEmpty();
+    }
+
+    /** The bytes, if the type takes so many. */
+    static byte[] ofSize(Schema type, byte[] bytes, String path) {
         if (type.getType() == Schema.Type.FIXED && bytes.length != type.getFixedSize()) {
             throw UnfitData.at(path, "must have " + type.getFixedSize() + " bytes, not " + bytes.length);
         }

@@ -9,34 +9,28 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.ottla.schemas.SchemaLanguage;
-import java.io.EOFException;
 import java.io.IOException;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
-import org.apache.avro.io.BinaryDecoder;
-import org.apache.avro.io.DecoderFactory;
 
-/** Reads one value of Avro's binary encoding as plain JSON. No length in the bytes is trusted. */
+/** Reads one value of Avro's binary encoding as plain JSON. */
 final class AvroReader {
     /** Items of the type null take no bytes, so the length of the data does not bound them. */
     private static final int MAX_VALUES_WITHOUT_BYTES = 100_000;
 
     private static final int VALUES_PER_BYTE = 4;
 
-    private final int length;
-    private final BinaryDecoder in;
+    private final AvroInput in;
     private final DecodedSize size;
     private final Set<String> branches = new HashSet<>();
     private long valuesLeft;
 
     private AvroReader(byte[] bytes, DecodeLimit limit) {
         size = limit.sizeFor(bytes.length);
-        length = bytes.length;
-        in = DecoderFactory.get().binaryDecoder(bytes, null);
-        valuesLeft = MAX_VALUES_WITHOUT_BYTES + (long) VALUES_PER_BYTE * length;
+        in = new AvroInput(bytes);
+        valuesLeft = MAX_VALUES_WITHOUT_BYTES + (long) VALUES_PER_BYTE * bytes.length;
     }
 
     static JsonNode read(Schema schema, byte[] bytes, DecodeLimit limit) {
@@ -47,20 +41,18 @@ final class AvroReader {
         AvroReader reader = new AvroReader(bytes, limit);
         try {
             JsonNode value = reader.value(schema, 0);
-            if (!reader.in.isEnd()) {
-                throw unfit("bytes are left behind the last field");
+            if (!reader.in.decoder.isEnd()) {
+                throw reader.in.unfit("bytes are left behind the last field");
             }
-            return new PlainCodec.Data(value, null, reader.branches);
-        } catch (EOFException e) {
-            throw unfit("they end before the last field");
+            return new PlainCodec.Data(value, null, reader.branches, null);
         } catch (IOException | AvroRuntimeException e) {
-            throw unfit(String.valueOf(e.getMessage()));
+            throw reader.in.unfit(e);
         }
     }
 
     private JsonNode value(Schema type, int depth) throws IOException {
         if (depth > SchemaLanguage.DEPTH_LIMIT || --valuesLeft < 0) {
-            throw unfit("they nest too deeply or claim too many values");
+            throw in.unfit("they nest too deeply or claim too many values");
         }
         AvroSize.takeOne(type, size);
         return switch (type.getType()) {
@@ -68,14 +60,14 @@ final class AvroReader {
             case UNION -> union(type, depth);
             case ARRAY -> items(type.getElementType(), depth + 1);
             case MAP -> entries(type.getValueType(), depth + 1);
-            case ENUM -> TextNode.valueOf(chosen(type.getEnumSymbols()));
-            case FIXED -> AvroMeanings.ofBytes(type, bytes(type.getFixedSize()));
-            case BYTES -> AvroMeanings.ofBytes(type, bytes(in.readLong()));
+            case ENUM -> TextNode.valueOf(in.chosen(type.getEnumSymbols()));
+            case FIXED -> AvroMeanings.ofBytes(type, in.bytes(type.getFixedSize()));
+            case BYTES -> AvroMeanings.ofBytes(type, in.bytes());
             case STRING -> TextNode.valueOf(string());
-            case INT -> AvroTimes.show(type, in.readInt());
-            case LONG -> AvroTimes.show(type, in.readLong());
-            case FLOAT -> FloatNode.valueOf(in.readFloat());
-            case DOUBLE -> DoubleNode.valueOf(in.readDouble());
+            case INT -> AvroTimes.show(type, in.decoder.readInt());
+            case LONG -> AvroTimes.show(type, in.decoder.readLong());
+            case FLOAT -> FloatNode.valueOf(in.decoder.readFloat());
+            case DOUBLE -> DoubleNode.valueOf(in.decoder.readDouble());
             case BOOLEAN -> BooleanNode.valueOf(truth());
             case NULL -> NullNode.instance;
         };
@@ -84,14 +76,16 @@ final class AvroReader {
     private JsonNode fields(Schema type, int depth) throws IOException {
         ObjectNode object = JsonData.NODES.objectNode();
         for (Schema.Field field : type.getFields()) {
+            in.enter(field);
             object.set(field.name(), value(field.schema(), depth));
+            in.leave();
         }
         return object;
     }
 
     /** The branch is named only where the value alone would be written to another one. */
     private JsonNode union(Schema type, int depth) throws IOException {
-        Schema branch = chosen(type.getTypes());
+        Schema branch = in.chosen(type.getTypes());
         JsonNode value = value(branch, depth);
         boolean evident = AvroUnions.named(type, value).isEmpty()
                 && AvroUnions.candidates(type, value).indexOf(branch) == 0;
@@ -105,7 +99,7 @@ final class AvroReader {
 
     private JsonNode items(Schema type, int depth) throws IOException {
         ArrayNode array = JsonData.NODES.arrayNode();
-        for (long left = blockCount(); left > 0; left = left == 1 ? blockCount() : left - 1) {
+        for (long left = in.blockCount(); left > 0; left = in.itemsAfter(left)) {
             array.add(value(type, depth));
         }
         return array;
@@ -113,52 +107,22 @@ final class AvroReader {
 
     private JsonNode entries(Schema type, int depth) throws IOException {
         ObjectNode object = JsonData.NODES.objectNode();
-        for (long left = blockCount(); left > 0; left = left == 1 ? blockCount() : left - 1) {
+        for (long left = in.blockCount(); left > 0; left = in.itemsAfter(left)) {
             size.take(DecodedSize.MEMBER + DecodedSize.STRING);
             object.set(string(), value(type, depth));
         }
         return object;
     }
 
-    /** A negative count is followed by the block's size. */
-    private long blockCount() throws IOException {
-        long count = in.readLong();
-        if (count < 0) {
-            in.readLong();
-        }
-        return Math.abs(count);
-    }
-
-    private <T> T chosen(List<T> choices) throws IOException {
-        int index = in.readInt();
-        if (index < 0 || index >= choices.size()) {
-            throw unfit("they choose number " + index + " of " + choices.size() + " alternatives");
-        }
-        return choices.get(index);
-    }
-
     private boolean truth() throws IOException {
-        byte value = bytes(1)[0];
+        byte value = in.bytes(1)[0];
         if (value != 0 && value != 1) {
-            throw unfit("a boolean is neither true nor false");
+            throw in.unfit("a boolean is neither true nor false");
         }
         return value == 1;
     }
 
     private String string() throws IOException {
-        return Bytes.utf8(bytes(in.readLong())).orElseThrow(() -> unfit("a string is not UTF-8"));
-    }
-
-    private byte[] bytes(long count) throws IOException {
-        if (count < 0 || count > length) {
-            throw new EOFException();
-        }
-        byte[] bytes = new byte[(int) count];
-        in.readFixed(bytes);
-        return bytes;
-    }
-
-    private static UnfitData unfit(String why) {
-        return new UnfitData("The bytes are not of the Avro schema: " + why);
+        return Bytes.utf8(in.bytes()).orElseThrow(() -> in.unfit("a string is not UTF-8"));
     }
 }

@@ -1,5 +1,7 @@
 package io.ottla.records.codec;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -9,23 +11,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
+import org.jspecify.annotations.Nullable;
 
-/** Writes plain JSON in Avro's binary encoding. A mistake names its field. */
+/** Writes JSON in Avro's binary encoding. A mistake names its field. */
 final class AvroWriter {
     private static final int MAX_LISTED = 12;
 
     /** Nested unions of records could multiply the attempts. */
     private static final int MAX_FAILED_ATTEMPTS = 100_000;
 
-    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+    private static final Pattern NOT_FINITE = Pattern.compile("NaN|-?(Infinity|INF)");
+    private static final double EXACT_INTEGERS = 0x1p53;
 
     /** What the schema adds to the data: defaults, and the padding of fixed values. */
     private final DecodedSize added = DecodeLimit.OF_NODE.sizeFor(0);
@@ -36,26 +40,44 @@ final class AvroWriter {
     /** Gets the path and the type's name of each value. */
     private final BiConsumer<String, String> written;
 
+    private final Form form;
     private int failedAttempts;
 
-    private AvroWriter(Map<String, String> formerTypes, BiConsumer<String, String> written) {
+    private enum Form {
+        PLAIN,
+        /** Also all that Avro's own JSON decoder takes. In a string of bytes, each character is one byte. */
+        STANDARD,
+        /** The same without what that decoder drops. */
+        STRICT
+    }
+
+    private AvroWriter(Form form, Map<String, String> formerTypes, BiConsumer<String, String> written) {
+        this.form = form;
         this.formerTypes = formerTypes;
         this.written = written;
     }
 
     static byte[] write(Schema schema, JsonNode value) {
-        return new AvroWriter(Map.of(), (path, type) -> {}).bytes(schema, value, "");
+        return new AvroWriter(Form.PLAIN, Map.of(), (path, type) -> {}).bytes(schema, value, "");
+    }
+
+    /** Writes a value in the standard form. */
+    static byte[] encode(Schema schema, JsonNode value, boolean strict) {
+        AvroWriter writer = new AvroWriter(strict ? Form.STRICT : Form.STANDARD, Map.of(), (path, type) -> {});
+        return schema.getType() == Schema.Type.BYTES
+                ? writer.binary(schema, value, "")
+                : writer.bytes(schema, value, "");
     }
 
     /** Writes a value that was shown with another schema. A union takes it in the branch that it had there, if it has that. */
     static byte[] rewrite(Schema schema, JsonNode value, Schema former) {
         Map<String, String> types = new HashMap<>();
         try {
-            new AvroWriter(Map.of(), types::put).bytes(former, value, "");
+            new AvroWriter(Form.PLAIN, Map.of(), types::put).bytes(former, value, "");
         } catch (UnfitData edited) {
             // The types up to the edit still count.
         }
-        return new AvroWriter(types, (path, type) -> {}).bytes(schema, value, "");
+        return new AvroWriter(Form.PLAIN, types, (path, type) -> {}).bytes(schema, value, "");
     }
 
     private byte[] bytes(Schema type, JsonNode value, String path) {
@@ -76,21 +98,22 @@ final class AvroWriter {
             case ARRAY -> items(type.getElementType(), value, path, out);
             case MAP -> entries(type.getValueType(), value, path, out);
             case ENUM -> {
-                require(
-                        value.isTextual() && type.hasEnumSymbol(value.asText()),
-                        path,
-                        "one of " + listed(type.getEnumSymbols()),
-                        value);
+                if (!value.isTextual() || !type.hasEnumSymbol(value.asText())) {
+                    throw UnfitData.expected(path, "one of " + listed(type.getEnumSymbols()), value);
+                }
                 out.writeEnum(type.getEnumOrdinal(value.asText()));
             }
-            case FIXED -> {
-                added.take(type.getFixedSize());
-                out.writeFixed(AvroMeanings.toBytes(type, value, path));
-            }
-            case BYTES -> out.writeBytes(AvroMeanings.toBytes(type, value, path));
+            case FIXED -> out.writeFixed(binary(type, value, path));
+            case BYTES -> out.writeBytes(binary(type, value, path));
             case STRING -> {
                 require(value.isTextual(), path, "a string", value);
-                require(!AvroMeanings.isUuid(type) || AvroMeanings.uuid(value).isPresent(), path, "a UUID", value);
+                require(
+                        form != Form.PLAIN
+                                || !AvroMeanings.isUuid(type)
+                                || AvroMeanings.uuid(value).isPresent(),
+                        path,
+                        "a UUID",
+                        value);
                 out.writeString(value.asText());
             }
             case INT, LONG -> out.writeLong(whole(type, value, path));
@@ -105,24 +128,66 @@ final class AvroWriter {
         }
     }
 
+    private byte[] binary(Schema type, JsonNode value, String path) {
+        if (form == Form.PLAIN || !value.isTextual()) {
+            added.take(type.getType() == Schema.Type.FIXED ? type.getFixedSize() : 0);
+            return AvroMeanings.toBytes(type, value, path);
+        }
+        require(
+                form == Form.STANDARD || ISO_8859_1.newEncoder().canEncode(value.asText()),
+                path,
+                "a string of the characters 0 to 255",
+                value);
+        return AvroMeanings.ofSize(type, value.asText().getBytes(ISO_8859_1), path);
+    }
+
     private void fields(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
         require(value.isObject(), path, "an object", value);
-        for (Map.Entry<String, JsonNode> given : value.properties()) {
-            if (type.getField(given.getKey()) == null) {
+        boolean mayHaveUnknown = form == Form.STANDARD;
+        if (!mayHaveUnknown) {
+            requireKnown(type, value, path);
+        }
+        for (Schema.Field field : type.getFields()) {
+            String place = UnfitData.below(path, field.name());
+            JsonNode given = given(field, value);
+            if (given != null) {
+                value(field.schema(), given, place, out);
+                continue;
+            }
+            if (mayHaveUnknown) {
+                // An unknown field may be the missing one, mistyped.
+                requireKnown(type, value, path);
+                mayHaveUnknown = false;
+            }
+            writeDefault(field, place, out);
+        }
+    }
+
+    private @Nullable JsonNode given(Schema.Field field, JsonNode record) {
+        JsonNode named = record.get(field.name());
+        return named != null || form == Form.PLAIN
+                ? named
+                : field.aliases().stream()
+                        .filter(record::has)
+                        .findFirst()
+                        .map(record::get)
+                        .orElse(null);
+    }
+
+    private void requireKnown(Schema type, JsonNode record, String path) {
+        for (Map.Entry<String, JsonNode> given : record.properties()) {
+            String name = given.getKey();
+            if (type.getField(name) == null
+                    && type.getFields().stream()
+                            .noneMatch(field -> field.aliases().contains(name)
+                                    && form != Form.PLAIN
+                                    && !record.has(field.name()))) {
                 throw UnfitData.at(
-                        UnfitData.below(path, given.getKey()),
+                        UnfitData.below(path, name),
                         "is not in the schema, which has "
                                 + listed(type.getFields().stream()
                                         .map(Schema.Field::name)
                                         .toList()));
-            }
-        }
-        for (Schema.Field field : type.getFields()) {
-            String place = UnfitData.below(path, field.name());
-            if (value.has(field.name())) {
-                value(field.schema(), value.get(field.name()), place, out);
-            } else {
-                writeDefault(field, place, out);
             }
         }
     }
@@ -140,21 +205,15 @@ final class AvroWriter {
     }
 
     private void union(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
-        List<Map.Entry<Schema, JsonNode>> attempts = new ArrayList<>();
-        AvroUnions.named(type, value)
-                .ifPresent(branch ->
-                        attempts.add(Map.entry(branch, value.elements().next())));
-        AvroUnions.called(type, formerTypes.get(path))
-                .map(List::of)
-                .orElseGet(() -> AvroUnions.candidates(type, value))
-                .forEach(branch -> attempts.add(Map.entry(branch, value)));
-        List<Schema> present = type.getTypes().stream()
-                .filter(branch -> branch.getType() != Schema.Type.NULL)
-                .toList();
-        if (attempts.isEmpty() && present.size() == 1) {
-            // The only branch says best what is wrong.
-            attempts.add(Map.entry(present.get(0), value));
+        Integer named = form != Form.PLAIN && value.isObject() && !value.isEmpty()
+                ? type.getIndexNamed(value.fieldNames().next())
+                : null;
+        if (named != null && (value.size() == 1 || form == Form.STANDARD)) {
+            out.writeIndex(named);
+            value(type.getTypes().get(named), value.elements().next(), path, out);
+            return;
         }
+        List<Map.Entry<Schema, JsonNode>> attempts = attempts(type, value, path);
         UnfitData first = null;
         for (Map.Entry<Schema, JsonNode> attempt : attempts) {
             try {
@@ -182,6 +241,29 @@ final class AvroWriter {
                         value);
     }
 
+    /** The branches to try, each with its value. */
+    private List<Map.Entry<Schema, JsonNode>> attempts(Schema type, JsonNode value, String path) {
+        List<Map.Entry<Schema, JsonNode>> attempts = new ArrayList<>();
+        AvroUnions.named(type, value)
+                .ifPresent(branch ->
+                        attempts.add(Map.entry(branch, value.elements().next())));
+        AvroUnions.called(type, formerTypes.get(path))
+                .map(List::of)
+                .orElseGet(() -> AvroUnions.candidates(type, value))
+                .forEach(branch -> attempts.add(Map.entry(branch, value)));
+        if (attempts.isEmpty() && type.getTypes().size() == (type.isNullable() ? 2 : 1)) {
+            // The only branch says best what is wrong.
+            type.getTypes().stream()
+                    .filter(branch -> !branch.isNullable())
+                    .forEach(branch -> attempts.add(Map.entry(branch, value)));
+        }
+        if (form != Form.PLAIN && value.isTextual()) {
+            // The text of a decimal or a UUID would be taken for its bytes.
+            attempts.removeIf(attempt -> AvroMeanings.isMoreThanBytes(attempt.getKey()));
+        }
+        return attempts;
+    }
+
     private void items(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
         require(value.isArray(), path, "a list", value);
         out.setItemCount(value.size());
@@ -201,21 +283,29 @@ final class AvroWriter {
         out.writeMapEnd();
     }
 
-    private static long whole(Schema type, JsonNode value, String path) {
+    private long whole(Schema type, JsonNode value, String path) {
         boolean small = type.getType() == Schema.Type.INT;
-        String expected = "a whole number of " + (small ? Integer.SIZE : Long.SIZE) + " bits";
-        OptionalLong time = AvroTimes.read(type, value, path);
-        require(time.isPresent() || (value.isIntegralNumber() && value.canConvertToLong()), path, expected, value);
-        long number = time.orElse(value.asLong());
+        String expected = small ? "a whole number of 32 bits" : "a whole number of 64 bits";
+        long number;
+        if (form != Form.PLAIN && value.isNumber()) {
+            // Avro's decoder takes a fraction that is whole as a float or a double.
+            double near = value.doubleValue();
+            require(value.canConvertToLong() && (small ? (float) near : near) % 1 == 0, path, expected, value);
+            number = Math.abs(near) < EXACT_INTEGERS ? Math.round(near) : value.longValue();
+        } else {
+            OptionalLong time = AvroTimes.read(type, value, path);
+            require(time.isPresent() || (value.isIntegralNumber() && value.canConvertToLong()), path, expected, value);
+            number = time.orElse(value.asLong());
+        }
         require(!small || number == (int) number, path, expected, value);
         return number;
     }
 
     /** As text, so that a float is rounded once. */
-    private static String fraction(JsonNode value, boolean inRange, String path) {
-        require(value.isNumber() || NOT_FINITE.contains(value.asText()), path, "a number", value);
-        require(inRange, path, "a smaller number", value);
-        return value.asText();
+    private String fraction(JsonNode value, boolean inRange, String path) {
+        require(value.isNumber() || NOT_FINITE.matcher(value.asText()).matches(), path, "a number", value);
+        require(inRange || form == Form.STANDARD, path, "a smaller number", value);
+        return value.asText().replace("INF", "Infinity");
     }
 
     private static void require(boolean holds, String path, String expected, JsonNode value) {

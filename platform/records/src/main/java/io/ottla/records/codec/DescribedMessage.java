@@ -87,9 +87,9 @@ public final class DescribedMessage {
         return List.copyOf(files.values());
     }
 
-    /** The data in these bytes. Throws {@link UnfitData} unless the message accounts for all of them. */
-    public JsonNode read(byte[] bytes, DecodeLimit limit) {
-        return codec.read(ByteBuffer.wrap(Framing.join(indexes, bytes)), limit).json();
+    /** The data in these bytes. Throws {@link UnfitData} unless they are of the message. */
+    public PlainCodec.Data read(byte[] bytes, DecodeLimit limit) {
+        return codec.read(ByteBuffer.wrap(Framing.join(indexes, bytes)), limit);
     }
 
     /** The bytes of this data. Throws {@link UnfitData} with the path of a field that does not fit. */

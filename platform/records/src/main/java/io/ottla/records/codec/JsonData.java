@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
@@ -13,7 +14,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -48,8 +51,40 @@ public final class JsonData {
         }
     }
 
+    static JsonGenerator generator(OutputStream target) throws IOException {
+        return MAPPER.createGenerator(target).disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
+    }
+
     static JsonParser parser(byte[] bytes) throws IOException {
         return MAPPER.createParser(bytes);
+    }
+
+    /**
+     * The document in these bytes as one line, as its tree would be written; empty if they are not exactly one. It builds no tree,
+     * which can take forty times the memory (safety rule X1).
+     */
+    public static Optional<byte[]> compact(byte[] bytes) {
+        try (JsonParser in = MAPPER.createParser(bytes)) {
+            byte[] line = in.nextToken() == null ? null : compact(in, bytes.length);
+            return in.nextToken() == null ? Optional.ofNullable(line) : Optional.empty();
+        } catch (IOException | NumberFormatException malformed) {
+            return Optional.empty();
+        }
+    }
+
+    /** The same for the value at whose first token a parser stands. The parser ends at its last. */
+    public static byte[] compact(JsonParser in, int expectedBytes) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream(expectedBytes);
+        try (JsonGenerator out = generator(line)) {
+            do {
+                if (in.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+                    out.writeNumber(in.getDecimalValue());
+                } else {
+                    out.copyCurrentEvent(in);
+                }
+            } while (!out.getOutputContext().inRoot() && in.nextToken() != null);
+        }
+        return line.toByteArray();
     }
 
     /** Whether the bytes are exactly one document. Builds no tree. */

@@ -5,16 +5,12 @@ import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.json.JsonSchemaLanguage;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
-public final class JsonSchemaCodec implements DataCodec {
+public final class JsonSchemaCodec {
     private final Schema schema;
-    private final Optional<String> title;
     private final boolean divides;
 
     /**
@@ -27,16 +23,9 @@ public final class JsonSchemaCodec implements DataCodec {
                 new JsonSchemaLanguage().parse(text, references, false).linked();
         this.schema = BoundedCheck.compile(linked);
         this.divides = linked.findValue("multipleOf") != null;
-        this.title = JsonData.parse(text.getBytes(StandardCharsets.UTF_8))
-                .map(node -> node.path("title").textValue());
     }
 
-    @Override
-    public Optional<String> recordName() {
-        return title;
-    }
-
-    @Override
+    /** The bytes of data that fits. Throws {@link UnfitData}. */
     public byte[] encode(JsonNode data) {
         byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
@@ -63,15 +52,5 @@ public final class JsonSchemaCodec implements DataCodec {
                     "a number has an exponent beyond " + Decimals.MAX_DIGITS + ", and the schema has multipleOf");
         }
         data.forEach(this::requirePlainNumbers);
-    }
-
-    @Override
-    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
-        byte[] text = new byte[bytes.remaining()];
-        bytes.get(text);
-        if (!JsonData.isValid(text)) {
-            throw new UnfitData("The bytes are not JSON");
-        }
-        return text;
     }
 }

@@ -8,11 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.avro.Schema;
 
-/** Avro as plain JSON. A schema that is just {@code bytes} has no length before them, as Confluent's serializer writes it. */
+/** Avro. A schema that is just {@code bytes} has no length before them, as Confluent's serializer writes it. */
 record PlainAvro(Schema schema) implements PlainCodec {
     private static final int SAMPLE_DEPTH = 8;
 
@@ -37,6 +38,23 @@ record PlainAvro(Schema schema) implements PlainCodec {
         return former instanceof PlainAvro avro && schema.getType() != Schema.Type.BYTES
                 ? AvroWriter.rewrite(schema, data.json(), avro.schema())
                 : write(data);
+    }
+
+    @Override
+    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
+        byte[] all = new byte[bytes.remaining()];
+        bytes.get(all);
+        return AvroPrinter.print(schema, all, limit);
+    }
+
+    @Override
+    public byte[] encode(JsonNode data, boolean strict) {
+        return AvroWriter.encode(schema, data, strict);
+    }
+
+    @Override
+    public Optional<String> recordName() {
+        return schema.getType() == Schema.Type.RECORD ? Optional.of(schema.getFullName()) : Optional.empty();
     }
 
     @Override

@@ -5,31 +5,41 @@ import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.SchemaType;
 import io.ottla.schemas.avro.AvroLanguage;
+import io.ottla.schemas.avro.AvroParseCost;
 import io.ottla.schemas.protobuf.ProtobufLanguage;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The data of one schema as people write it: decimals as numbers, times as dates, unions without the name of their branch. */
+/**
+ * The data of one schema in two forms. People read and write the plain form: decimals as numbers, times as dates, unions without the
+ * name of their branch. Programs exchange the standard form, which is the JSON encoding of the schema's language. Thread-safe.
+ */
 public interface PlainCodec {
     /**
      * Data and its type.
      *
      * @param message the full name of a Protobuf message, because a file may have several; null in other languages
      * @param branches the members that were added to name the branch of an Avro union
+     * @param omitted a sentence that names the fields of the bytes which the schema lacks; null if there are none
      */
-    record Data(JsonNode json, @Nullable String message, Set<String> branches) {
+    record Data(
+            JsonNode json,
+            @Nullable String message,
+            Set<String> branches,
+            @Nullable String omitted) {
         /** Data that names no branch. */
         public Data(JsonNode json, @Nullable String message) {
-            this(json, message, Set.of());
+            this(json, message, Set.of(), null);
         }
     }
 
     /**
      * The data in the bytes behind a schema's id.
      *
-     * @throws UnfitData unless the schema accounts for all the bytes, and they stay within the limit
+     * @throws UnfitData unless the bytes are of the schema, and stay within the limit
      */
     Data read(ByteBuffer bytes, DecodeLimit limit);
 
@@ -45,8 +55,36 @@ public interface PlainCodec {
         return write(data);
     }
 
+    /**
+     * The standard form of the bytes behind a schema's id, as one line of UTF-8.
+     *
+     * @throws UnfitData unless the bytes are of the schema, and stay within the limit
+     */
+    byte[] decode(ByteBuffer bytes, DecodeLimit limit);
+
+    /**
+     * The bytes of data in the standard form.
+     *
+     * @param strict whether to refuse what Avro's own decoder drops: unknown fields, and characters that are no bytes
+     * @throws UnfitData with the path of a field that does not fit
+     */
+    byte[] encode(JsonNode data, boolean strict);
+
+    /** The name of the schema's record, first message or title; empty if it has none. */
+    Optional<String> recordName();
+
+    /** The full names of the Protobuf messages, the usual one first. */
+    default List<String> messages() {
+        return List.of();
+    }
+
     /** Data that shows the fields, for somebody to fill in. */
     JsonNode sample();
+
+    /** The same for one of the {@link #messages}. */
+    default JsonNode sample(String message) {
+        return sample();
+    }
 
     /**
      * The codec of a schema.
@@ -56,8 +94,11 @@ public interface PlainCodec {
      */
     static PlainCodec of(SchemaType type, String text, List<NamedSchema> references, boolean fromLevel1) {
         return switch (type) {
-            case AVRO ->
-                new PlainAvro(new AvroLanguage().parse(text, references, false).schema());
+            case AVRO -> {
+                AvroParseCost.check(text, references);
+                yield new PlainAvro(
+                        new AvroLanguage().parse(text, references, false).schema());
+            }
             case JSON -> new PlainJson(text, references);
             case PROTOBUF ->
                 new PlainProtobuf(

@@ -1,10 +1,12 @@
 package io.ottla.records.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.schemas.JsonText;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.json.JsonSchemaLanguage;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** JSON with a JSON Schema. Only writing needs the validator. */
@@ -27,11 +29,32 @@ final class PlainJson implements PlainCodec {
     }
 
     @Override
-    public synchronized byte[] write(Data data) {
+    public byte[] write(Data data) {
+        return encode(data.json(), false);
+    }
+
+    @Override
+    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
+        byte[] all = new byte[bytes.remaining()];
+        bytes.get(all);
+        return JsonData.compact(all).orElseThrow(() -> new UnfitData("The bytes are not JSON"));
+    }
+
+    @Override
+    public byte[] encode(JsonNode data, boolean strict) {
+        return validator().encode(data);
+    }
+
+    @Override
+    public Optional<String> recordName() {
+        return Optional.ofNullable(JsonText.parse(text).path("title").textValue());
+    }
+
+    private synchronized JsonSchemaCodec validator() {
         if (validating == null) {
             validating = new JsonSchemaCodec(text, references);
         }
-        return validating.encode(data.json());
+        return validating;
     }
 
     @Override

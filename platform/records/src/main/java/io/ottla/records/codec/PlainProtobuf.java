@@ -8,6 +8,7 @@ import com.google.protobuf.DynamicMessage;
 import io.ottla.schemas.protobuf.MessageIndexes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,29 +33,51 @@ final class PlainProtobuf implements PlainCodec {
         int length = bytes.remaining();
         DynamicMessage message = mapping.parse(bytes, limit);
         Descriptor type = message.getDescriptorForType();
-        requireKnownFields(message);
-        return new Data(ProtobufMeanings.show(type, mapping.json(message, limit, length)), type.getFullName());
+        return new Data(
+                ProtobufMeanings.show(type, mapping.json(message, limit, length)),
+                type.getFullName(),
+                Set.of(),
+                unknownFields(message).orElse(null));
     }
 
-    /** The JSON mapping would drop such fields without a word. */
-    private static void requireKnownFields(Object value) {
-        if (value instanceof List<?> values) {
-            values.forEach(PlainProtobuf::requireKnownFields);
-        } else if (value instanceof DynamicMessage message) {
-            Set<Integer> unknown = message.getUnknownFields().asMap().keySet();
-            if (!unknown.isEmpty()) {
-                throw new UnfitData("The bytes have the fields " + unknown + ", which "
-                        + message.getDescriptorForType().getFullName() + " lacks");
-            }
-            message.getAllFields().values().forEach(PlainProtobuf::requireKnownFields);
+    /** The JSON mapping drops such fields without a word. */
+    private static Optional<String> unknownFields(Object value) {
+        if (value instanceof DynamicMessage message
+                && !message.getUnknownFields().isEmpty()) {
+            return Optional.of("The bytes also have the fields "
+                    + message.getUnknownFields().asMap().keySet() + ", which "
+                    + message.getDescriptorForType().getFullName() + " lacks");
         }
+        Collection<?> inner = value instanceof DynamicMessage message
+                ? message.getAllFields().values()
+                : value instanceof List<?> items ? items : List.of();
+        for (Object one : inner) {
+            Optional<String> found = unknownFields(one);
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
     }
 
     @Override
     public byte[] write(Data data) {
         String name = data.message();
         Descriptor type = name == null ? mapping.firstMessage() : named(name);
-        JsonNode mapped = ProtobufMeanings.read(type, data.json());
+        return encode(ProtobufMeanings.read(type, data.json()), type);
+    }
+
+    @Override
+    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
+        return mapping.decode(bytes, limit);
+    }
+
+    @Override
+    public byte[] encode(JsonNode data, boolean strict) {
+        return encode(data, mapping.firstMessage());
+    }
+
+    private byte[] encode(JsonNode mapped, Descriptor type) {
         try {
             return mapping.encode(mapped, type);
         } catch (UnfitData unfit) {
@@ -62,16 +85,25 @@ final class PlainProtobuf implements PlainCodec {
         }
     }
 
+    @Override
+    public Optional<String> recordName() {
+        return messages().stream().findFirst();
+    }
+
+    @Override
+    public List<String> messages() {
+        return types().map(Descriptor::getFullName).toList();
+    }
+
+    private Stream<Descriptor> types() {
+        return MessageIndexes.messages(file).stream().flatMap(PlainProtobuf::withNested);
+    }
+
     private Descriptor named(String name) {
-        List<Descriptor> all = MessageIndexes.messages(file).stream()
-                .flatMap(PlainProtobuf::withNested)
-                .toList();
-        return all.stream()
-                .filter(type ->
+        return types().filter(type ->
                         type.getFullName().equals(name) || type.getName().equals(name))
                 .min(Comparator.comparing(type -> !type.getFullName().equals(name)))
-                .orElseThrow(() -> new UnfitData("the schema has no message " + name + ", but "
-                        + all.stream().map(Descriptor::getFullName).toList()));
+                .orElseThrow(() -> new UnfitData("the schema has no message " + name + ", but " + messages()));
     }
 
     static Stream<Descriptor> withNested(Descriptor type) {
@@ -111,7 +143,12 @@ final class PlainProtobuf implements PlainCodec {
 
     @Override
     public JsonNode sample() {
-        DynamicMessage message = sample(mapping.firstMessage(), 0, new SampleSize());
+        return sample(mapping.firstMessage().getFullName());
+    }
+
+    @Override
+    public JsonNode sample(String name) {
+        DynamicMessage message = sample(named(name), 0, new SampleSize());
         return ProtobufMeanings.show(message.getDescriptorForType(), mapping.json(message, DecodeLimit.OF_NODE, 0));
     }
 

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts between Protobuf's JSON mapping and a message behind its indexes. Encodes the first message of the file. */
-public final class ProtobufCodec implements DataCodec {
+/** Converts between Protobuf's JSON mapping and a message behind its indexes. */
+final class ProtobufCodec {
     private final FileDescriptor file;
     private final FileDescriptor plainAny;
     private final List<FileDescriptor> acceptedForms;
@@ -33,7 +33,7 @@ public final class ProtobufCodec implements DataCodec {
     private final JsonFormat.Printer printer;
 
     /** {@code fromLevel1} says whether the schema was registered at {@code ottla.version} 1. */
-    public ProtobufCodec(FileDescriptor file, boolean fromLevel1) {
+    ProtobufCodec(FileDescriptor file, boolean fromLevel1) {
         this.fromLevel1 = fromLevel1;
         this.file = file;
         this.plainAny = PlainTypes.replace(file, "Any");
@@ -50,16 +50,6 @@ public final class ProtobufCodec implements DataCodec {
                 .usingTypeRegistry(types)
                 .alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
-    }
-
-    @Override
-    public Optional<String> recordName() {
-        return first.map(Descriptor::getFullName);
-    }
-
-    @Override
-    public byte[] encode(JsonNode data) {
-        return encode(data, firstMessage());
     }
 
     Descriptor firstMessage() {
@@ -91,10 +81,13 @@ public final class ProtobufCodec implements DataCodec {
         throw new UnfitData("The data does not fit " + type.getFullName() + ": " + problems.get(0));
     }
 
-    @Override
-    public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
+    byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
         int length = bytes.remaining();
-        return print(parse(bytes, limit), limit, length);
+        return JsonData.compact(print(parse(bytes, limit), limit, length)).orElseThrow(ProtobufCodec::notJson);
+    }
+
+    private static UnfitData notJson() {
+        return new UnfitData("The data cannot be represented as JSON");
     }
 
     DynamicMessage parse(ByteBuffer bytes, DecodeLimit limit) {
@@ -122,7 +115,7 @@ public final class ProtobufCodec implements DataCodec {
     JsonNode json(DynamicMessage message, DecodeLimit limit, int length) {
         byte[] text = print(message, limit, length);
         limit.requireTreeFits(text);
-        return JsonData.parse(text).orElseThrow(() -> new UnfitData("The data cannot be represented as JSON"));
+        return JsonData.parse(text).orElseThrow(ProtobufCodec::notJson);
     }
 
     private static UnfitData notAMessage(Exception cause) {

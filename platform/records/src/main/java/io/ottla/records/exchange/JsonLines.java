@@ -85,6 +85,10 @@ public final class JsonLines {
                 .put("format", payload.format())
                 .put("guess", payload.guess())
                 .put("problem", payload.problem());
+        payload.contexts().forEach(context -> how.withArrayProperty("contexts").add(context));
+        if (payload.omitted() != null) {
+            how.put("omitted", payload.omitted());
+        }
         Payload.Source schema = payload.schema();
         if (schema != null) {
             how.put("schemaId", schema.id())

@@ -54,6 +54,13 @@ public final class LineEdits {
         }
     }
 
+    /** Whether the decoded form of a part is no longer what was printed. */
+    public static boolean isDecodedEdited(JsonNode line, String part) {
+        JsonNode sums = line.path("decoding").path("checksums").path(part);
+        return sums.isTextual()
+                && !sums.asText().endsWith(checksum(line.path("decoded").path(part)));
+    }
+
     private static JsonNode document(JsonNode bytes) {
         return bytes.isTextual()
                 ? JsonData.parse(bytes.asText().getBytes(UTF_8)).orElse(bytes)

@@ -66,6 +66,10 @@ record Condition(String part, List<String> path, List<String> camelPath, String 
     /** Why the condition may be mistyped: the data lacks the field, or a value with an "or". Empty if the data has them. */
     Optional<String> absenceIn(Data data) {
         List<String> steps = stepsIn(data);
+        if (path.isEmpty() && !operator.equals("~") && data.root().has(part)) {
+            return Optional.of(part + " alone means the whole " + part + ". For its field of that name, write " + part
+                    + "." + part + ".");
+        }
         if (any(data, steps, field -> !field.isMissingNode())) {
             return wanted.doubt().filter(doubt -> holdsFor(data) == operator.equals("!="));
         }

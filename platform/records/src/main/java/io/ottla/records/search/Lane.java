@@ -26,6 +26,8 @@ final class Lane {
     /** Matches that wait for the other partitions, the next one first. */
     private final Deque<ConsumerRecord<byte[], byte[]>> matches = new ArrayDeque<>();
 
+    private final long offsets;
+    private long visited;
     private Range unread;
     private long windowSize = FIRST_WINDOW;
 
@@ -44,6 +46,7 @@ final class Lane {
         this.partition = partition;
         this.backwards = backwards;
         unread = range;
+        offsets = range.size();
         this.maxWindow = maxWindow;
     }
 
@@ -84,6 +87,11 @@ final class Lane {
         return backwards ? new Range(unread.from(), next + 1) : new Range(next, unread.until());
     }
 
+    /** What was read ahead is read again by a search of the rest, so it does not count. */
+    long scanned() {
+        return Math.min(visited, offsets - rest().size());
+    }
+
     Range openWindow() {
         long size = Math.min(windowSize, unread.size());
         window = backwards
@@ -101,6 +109,7 @@ final class Lane {
      * @param full whether the lane may hold no further match
      */
     boolean accept(ConsumerRecord<byte[], byte[]> record, boolean matching, boolean full) {
+        visited++;
         windowBytes += size(record);
         if (!backwards || edgeRank == null) {
             edgeRank = rankOf(record);

@@ -44,7 +44,10 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
     private final Set<Condition> seen = new HashSet<>();
 
     private final Map<Condition, String> absences = new LinkedHashMap<>();
+    private boolean onlyUndecodable;
+    private Optional<String> lackingSubject = Optional.empty();
     private long undecoded;
+    private @Nullable String firstUndecoded;
     private long incomparable;
     private boolean metIncomparable;
     private boolean metOpaque;
@@ -104,9 +107,15 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
                 .toList();
     }
 
+    /** From now on lets only those records pass whose key or value their schema does not decode. */
+    public void keepOnlyUndecodable() {
+        decoder.checkSchemas();
+        onlyUndecodable = true;
+    }
+
     /** Whether it lets all records pass. */
     public boolean isEmpty() {
-        return key.isEmpty() && text.isEmpty() && conditions.isEmpty();
+        return key.isEmpty() && text.isEmpty() && conditions.isEmpty() && !onlyUndecodable;
     }
 
     /** How many rejected records could not be decoded, so that they may match after all. */
@@ -114,14 +123,30 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         return undecoded;
     }
 
+    /** The partition and the offset of the first of those, as words. */
+    public Optional<String> firstUndecoded() {
+        return Optional.ofNullable(firstUndecoded);
+    }
+
+    private void countUndecoded(boolean counts, ConsumerRecord<?, ?> record) {
+        if (counts && undecoded++ == 0) {
+            firstUndecoded = "partition " + record.partition() + ", offset " + record.offset();
+        }
+    }
+
     /** How many rejected records have a field that a condition cannot compare with its value, such as a time in epoch seconds. */
     public long incomparable() {
         return incomparable;
     }
 
-    /** Names a field of a condition that no record had, because it may be mistyped. */
+    /** Names a field of a condition that no record had, because it may be mistyped. Or names the subject that a check lacks. */
     public Optional<String> absentField() {
-        return absences.values().stream().findFirst();
+        return absences.values().stream()
+                .findFirst()
+                .or(
+                        () -> lackingSubject.map(
+                                subject -> "No subject " + subject
+                                        + " was found, so values that name no schema count as sound. To list them too, decode values by schema."));
     }
 
     /** Throws {@link SchemaCatalog.Unavailable} if the registry does not answer, because matches would be missed. */
@@ -131,7 +156,11 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
             // It may match, so it is listed.
             return true;
         }
-        boolean matches = key.map(wanted -> hasKey(wanted, record)).orElse(true)
+        if (onlyUndecodable) {
+            lackingSubject = decoder.lackingSubject(record);
+        }
+        boolean matches = (!onlyUndecodable || decoder.isUndecodable(record))
+                && key.map(wanted -> hasKey(wanted, record)).orElse(true)
                 && ((text.isEmpty() && conditions.isEmpty()) || hasContent(record));
         decoder.outage().ifPresent(outage -> {
             throw outage;
@@ -143,7 +172,7 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
         Payload shown = decoder.showKey(record);
         boolean matches =
                 decoder.readings(record, true, shown).stream().anyMatch(one -> hasKey(wanted, one, record.key()));
-        undecoded += !matches && shown != null && shown.problem() != null ? 1 : 0;
+        countUndecoded(!matches && shown != null && shown.problem() != null, record);
         return matches;
     }
 
@@ -160,7 +189,7 @@ public final class RecordFilter implements Predicate<ConsumerRecord<byte[], byte
                 }
             }
         }
-        undecoded += shown.hasProblem() || metOpaque ? 1 : 0;
+        countUndecoded(shown.hasProblem() || metOpaque, record);
         incomparable += metIncomparable ? 1 : 0;
         return false;
     }

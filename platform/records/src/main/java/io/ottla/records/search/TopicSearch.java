@@ -33,7 +33,6 @@ public final class TopicSearch {
     private final Map<TopicPartition, Lane> lanes = new HashMap<>();
     private final Comparator<Lane> order;
     private long heldBytes;
-    private long scanned;
 
     /** A search of these ranges from their starts, or from their ends if it goes {@code backwards}. */
     public TopicSearch(
@@ -97,7 +96,6 @@ public final class TopicSearch {
                     long before = lane.heldBytes();
                     boolean taken = lane.accept(record, filter.test(record), full);
                     heldBytes += lane.heldBytes() - before;
-                    scanned += taken ? 1 : 0;
                     return taken;
                 },
                 timeIsOver);
@@ -121,8 +119,8 @@ public final class TopicSearch {
         return lanes.values().stream().mapToLong(lane -> lane.rest().size()).sum();
     }
 
-    /** How many records were read. */
+    /** How many records were read in the offsets that the search has passed. */
     public long scanned() {
-        return scanned;
+        return lanes.values().stream().mapToLong(Lane::scanned).sum();
     }
 }

@@ -59,9 +59,11 @@ class PlainCodecTest {
 
     @Test
     void protobufHidesNoFieldThatItsSchemaLacks() {
-        assertThatThrownBy(() ->
-                        PROTOBUF.read(ByteBuffer.wrap(HexFormat.of().parseHex("000a024801")), DecodeLimit.OF_NODE))
-                .hasMessageContaining("[9], which shop.Item lacks");
+        PlainCodec.Data read =
+                PROTOBUF.read(ByteBuffer.wrap(HexFormat.of().parseHex("000a024801")), DecodeLimit.OF_NODE);
+
+        assertThat(read.json().path("items")).hasSize(1);
+        assertThat(read.omitted()).contains("[9], which shop.Item lacks");
     }
 
     @Test

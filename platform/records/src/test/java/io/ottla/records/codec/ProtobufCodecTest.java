@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtobufCodecTest {
-    private final ProtobufCodec codec = new ProtobufCodec(
+    private final PlainCodec codec = new PlainProtobuf(
             new ProtobufLanguage()
                     .parse(
                             "syntax = 'proto3'; import 'google/protobuf/any.proto'; import 'google/protobuf/field_mask.proto';"
@@ -43,7 +43,7 @@ class ProtobufCodecTest {
     }
 
     private JsonNode writtenAndRead(JsonNode data) {
-        return JsonData.parse(codec.decode(ByteBuffer.wrap(codec.encode(data)), DecodeLimit.OF_NODE))
+        return JsonData.parse(codec.decode(ByteBuffer.wrap(codec.encode(data, false)), DecodeLimit.OF_NODE))
                 .orElseThrow();
     }
 
@@ -62,7 +62,7 @@ class ProtobufCodecTest {
                 "{'d':'1e99999999'}"
             })
     void rejectsDataThatDoesNotFit(String data) {
-        assertThatThrownBy(() -> codec.encode(json(data))).isInstanceOf(UnfitData.class);
+        assertThatThrownBy(() -> codec.encode(json(data), false)).isInstanceOf(UnfitData.class);
     }
 
     private static JsonNode json(String text) {

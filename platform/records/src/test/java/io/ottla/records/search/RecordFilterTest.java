@@ -234,6 +234,15 @@ class RecordFilterTest {
         assertThat(filter.absentField()).isEmpty();
     }
 
+    @Test
+    void aFieldNamedValueIsProposed() {
+        RecordFilter filter = filter(null, null, "value = 23");
+
+        assertThat(filter.test(TestRecords.record("t", null, TestRecords.bytes("{\"value\":23}"))))
+                .isFalse();
+        assertThat(filter.absentField().orElse("")).contains("write value.value");
+    }
+
     private RecordFilter filter(String key, String text, String where) {
         return new RecordFilter(
                 registry.decoder(), Optional.ofNullable(key), Optional.ofNullable(text), List.of(where));

@@ -2,6 +2,7 @@ package io.ottla.web.endpoint;
 
 import akka.util.ByteString;
 import io.ottla.limits.HeapShare;
+import io.ottla.web.JsonStrings;
 
 /** Bounds the tree that a JSON body would become, before it is parsed. Two bytes of text can take a hundred on the heap. */
 final class JsonValues {
@@ -20,15 +21,14 @@ final class JsonValues {
     /** The values in a text, of which an object counts as so many. */
     static long count(ByteString body, int perObject) {
         long values = 0;
-        boolean inString = false;
-        boolean escaped = false;
-        for (byte next : body.toArrayUnsafe()) {
-            if (escaped) {
-                escaped = false;
-            } else if (next == '"') {
-                inString = !inString;
-            } else if (inString) {
-                escaped = next == '\\';
+        byte[] bytes = body.toArrayUnsafe();
+        for (int at = 0; at < bytes.length; at++) {
+            byte next = bytes[at];
+            if (next == '"') {
+                at = JsonStrings.nextQuoteOrEscape(bytes, at + 1);
+                while (at < bytes.length && bytes[at] == '\\') {
+                    at = JsonStrings.nextQuoteOrEscape(bytes, at + 2);
+                }
             } else if (next == ',' || next == '[' || next == '{') {
                 values += next == '{' ? perObject : 1;
             }

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.options;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.records.SchemaCatalog;
 import io.ottla.schemas.Fingerprint;
 import io.ottla.schemas.NamedSchema;
@@ -53,7 +54,17 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
                         connection, subject, connection.get(path).path("id").asInt()));
     }
 
-    private Entry find(String what, Function<RegistryConnection, Entry> lookup) {
+    @Override
+    public List<String> namesakes(String subject) {
+        String path = "/subjects?deleted=true&subjectPrefix=" + RegistryConnection.encode(":*:" + subject);
+        return find("subject " + subject, connection -> connection.get(path))
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(name -> name.equals(subject) || name.endsWith(":" + subject))
+                .toList();
+    }
+
+    private <T> T find(String what, Function<RegistryConnection, T> lookup) {
         try {
             return address.send(cluster, lookup);
         } catch (CommandFailure failure) {

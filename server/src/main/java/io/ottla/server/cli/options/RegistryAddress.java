@@ -95,9 +95,12 @@ public final class RegistryAddress {
     /**
      * This machine's registry may be another cluster's, whose ids mean other schemas.
      *
-     * @param servedLocally asks whether it is the registry of these brokers
+     * @param servedLocally asks whether it is the registry of these brokers; empty if one of them does not tell
      */
-    String url(CredentialOptions credentials, Optional<String> brokers, Predicate<String> servedLocally) {
+    String url(
+            CredentialOptions credentials,
+            Optional<String> brokers,
+            Function<String, Optional<Boolean>> servedLocally) {
         Optional<String> named = Optional.ofNullable(registry)
                 .or(() -> credentials.address(IN_FILE, brokers))
                 .or(() -> credentials.address(Profiles.URL, brokers));
@@ -108,7 +111,9 @@ public final class RegistryAddress {
         }
         // The login of a profile goes only to that profile's addresses.
         if (credentials.profile().isEmpty()) {
-            isLocal = isLocal.or(servedLocally);
+            // A port of this machine may be a tunnel to another cluster.
+            Predicate<String> seemsLocal = isLocal;
+            isLocal = address -> servedLocally.apply(address).orElseGet(() -> seemsLocal.test(address));
         }
         if (named.isEmpty() && brokers.isPresent() && !isLocal.test(brokers.get())) {
             throw new CommandFailure("the schema registry of the brokers at " + brokers.get()
@@ -118,8 +123,8 @@ public final class RegistryAddress {
         return credentials.url(named.orElse(null));
     }
 
-    /** Whether the registry at a URL has the cluster id of these brokers. False if either does not tell. */
-    public boolean serves(String registryUrl, CredentialOptions credentials, String brokers) {
+    /** Whether the registry at a URL has the cluster id of these brokers. Empty if either does not tell. */
+    public Optional<Boolean> serves(String registryUrl, CredentialOptions credentials, String brokers) {
         try {
             String id = new RegistryConnection(
                             List.of(URI.create(registryUrl)),
@@ -130,10 +135,13 @@ public final class RegistryAddress {
                     .at("/scope/clusters/kafka-cluster")
                     .asText();
             try (Admin admin = ClusterOptions.of(credentials, brokers).admin()) {
-                return id.equals(Await.result(admin.describeCluster().clusterId()));
+                return Optional.of(id)
+                        .filter(told -> !told.isEmpty())
+                        .map(told ->
+                                told.equals(Await.result(admin.describeCluster().clusterId())));
             }
         } catch (KafkaException | CommandFailure unknown) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code tail} that decode and filter records. */
 final class DecodingOptions {
-    private static final int MAX_DECODED_MIB = 64;
+    static final int MAX_DECODED_MIB = 64;
     private static final String FORMATS = "auto, schema, text, hex, int, long, double or uuid";
 
     @Option(
@@ -47,6 +47,15 @@ final class DecodingOptions {
             description = "Only records whose field meets a condition, such as 'id = 5 or id = 6'. May be repeated.")
     private List<String> where = List.of();
 
+    @Option(names = "--undecodable", description = "Only records whose key or value is not of its schema. Says why.")
+    private boolean undecodable;
+
+    @Option(
+            names = "--context",
+            paramLabel = "NAME",
+            description = "Look schema ids up in this context of the registry, such as .eu.")
+    private String context = "";
+
     @Option(names = "--message", paramLabel = "NAME", description = "Values are this message of the descriptor file.")
     private @Nullable String message;
 
@@ -58,7 +67,7 @@ final class DecodingOptions {
 
     /** Whether decoded records are to be printed. */
     boolean decodes() {
-        return decode || keys != null || values != null || descriptors.isGiven();
+        return decode || undecodable || !context.isEmpty() || keys != null || values != null || descriptors.isGiven();
     }
 
     RecordDecoder decoder(ClusterOptions cluster) {
@@ -69,12 +78,16 @@ final class DecodingOptions {
                 || (values != null && descriptors.covers(false, message))) {
             throw new UsageError("--key-as and --value-as cannot be combined with a message of the descriptor file");
         }
+        if (context.contains(":")) {
+            throw new UsageError("--context takes a name such as .eu, without colons");
+        }
         return new RecordDecoder(
                         Objects.requireNonNullElse(keys, Format.AUTO),
                         Objects.requireNonNullElse(values, Format.AUTO),
                         registry.catalog(cluster),
                         MAX_DECODED_MIB,
                         DecodeLimit.OF_COMMAND)
+                .inContext(context)
                 .reading(
                         descriptors.message(true, message).orElse(null),
                         descriptors.message(false, message).orElse(null));
@@ -85,7 +98,11 @@ final class DecodingOptions {
             err.println("ottla: --where is empty, and holds for every record");
         }
         try {
-            return new RecordFilter(decoder, Optional.ofNullable(key), Optional.ofNullable(text), where);
+            RecordFilter filter = new RecordFilter(decoder, Optional.ofNullable(key), Optional.ofNullable(text), where);
+            if (undecodable) {
+                filter.keepOnlyUndecodable();
+            }
+            return filter;
         } catch (UnfitData e) {
             throw new UsageError("--where: " + e.getMessage(), e);
         }

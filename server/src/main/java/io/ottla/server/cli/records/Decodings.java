@@ -66,15 +66,28 @@ final class Decodings {
     }
 
     private void remark(ConsumerRecord<?, ?> record, String part, @Nullable Payload payload) {
-        if (payload == null || (payload.problem() == null && payload.guess() == null)) {
+        String remark = payload == null ? null : remark(part, payload);
+        if (payload == null || remark == null) {
             return;
         }
-        String kind = part + payload.format() + payload.problem();
+        String kind = part + payload.format() + payload.problem() + payload.omitted();
         if (remarked.size() < MAX_REMARKS && remarked.add(kind)) {
-            String remark = payload.problem() != null ? payload.problem() : guessed("--" + part + "-as ", payload);
+
             err.println("ottla: the " + part + " at partition " + record.partition() + ", offset " + record.offset()
                     + " (and any like it): " + remark);
         }
+    }
+
+    private static @Nullable String remark(String part, Payload payload) {
+        if (payload.problem() != null) {
+            return payload.problem();
+        }
+        if (payload.guess() == null) {
+            return payload.omitted();
+        }
+        return payload.contexts().isEmpty()
+                ? guessed("--" + part + "-as ", payload)
+                : "Its schema is a guess. " + payload.guess() + " with --context";
     }
 
     private static String guessed(String option, Payload payload) {

@@ -1,8 +1,11 @@
 package io.ottla.server.cli.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.Correction;
 import io.ottla.records.Format;
+import io.ottla.records.RecordDecoder;
 import io.ottla.records.SchemaCatalog;
+import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.server.cli.command.CommandFailure;
@@ -14,6 +17,7 @@ import io.ottla.text.TextFiles;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -92,6 +96,24 @@ final class EncodingOptions {
 
     boolean encodesKeys() {
         return keys != null || usesSchema(true);
+    }
+
+    /** Reads keys as they would be encoded. */
+    Correction correction(ClusterOptions cluster, String topic) {
+        return new Correction(
+                topic,
+                new RecordDecoder(
+                                Format.SCHEMA,
+                                Format.SCHEMA,
+                                registry.catalog(cluster),
+                                DecodingOptions.MAX_DECODED_MIB,
+                                DecodeLimit.OF_COMMAND)
+                        .reading(descriptors.message(true, message).orElse(null), null));
+    }
+
+    /** Whether the key of a line keeps its bytes, although keys are encoded. A version that was asked for is always used. */
+    boolean keepsKey(Correction correction, ConsumerRecord<byte[], byte[]> read, JsonNode line) {
+        return usesSchema(true) && keyVersion == null && correction.keepsKey(read, line.at("/decoded/key"), keySubject);
     }
 
     /** Turns the typed bytes of a key or a value into those of the record. Fetches the schema at once. */

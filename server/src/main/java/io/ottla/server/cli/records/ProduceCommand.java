@@ -128,7 +128,8 @@ public final class ProduceCommand implements Callable<Integer> {
                 .equals(String.valueOf(settings.get(ProducerConfig.ACKS_CONFIG)).strip());
         ProduceProgress progress = new ProduceProgress(console, topic, quiet, acknowledged);
         boolean compressed = !"none".equals(settings.get(ProducerConfig.COMPRESSION_TYPE_CONFIG));
-        try (InputStream in = input();
+        try (records;
+                InputStream in = input();
                 KafkaProducer<byte @Nullable [], byte @Nullable []> producer =
                         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             if (!replay.sendsBack()) {

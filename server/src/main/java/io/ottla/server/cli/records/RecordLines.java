@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ottla.records.Correction;
 import io.ottla.records.DeadLetters;
+import io.ottla.records.SchemaCatalog;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.records.exchange.JsonLines;
@@ -23,13 +25,15 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the lines of {@code produce} into records, by all its options. */
-final class RecordLines {
+final class RecordLines implements AutoCloseable {
     private final RecordParser parser;
     private final ReplayOptions replay;
     private final EncodingOptions encoding;
     private final String topic;
     private final Optional<EncodingOptions.Encoder> keys;
     private final Optional<EncodingOptions.Encoder> values;
+    private final Correction correction;
+    private final Originals originals;
     private final PrintStream err;
     private final Set<String> warned = new HashSet<>();
     private long ofOtherTopics;
@@ -49,6 +53,8 @@ final class RecordLines {
         this.topic = topic;
         keys = encoding.encoder(cluster, topic, true);
         values = encoding.encoder(cluster, topic, false);
+        correction = encoding.correction(cluster, topic);
+        originals = new Originals(cluster);
     }
 
     /** Whether a line's bytes go into its record as they are. */
@@ -74,21 +80,41 @@ final class RecordLines {
         }
         try {
             if (!replay.isOn()) {
-                return Optional.of(encoded(parser.parse(line), MissingNode.getInstance()));
+                return Optional.of(encoded(parser.parse(line), MissingNode.getInstance(), false));
             }
             JsonNode json = JsonData.require(EncodingOptions.text(line));
             ConsumerRecord<byte[], byte[]> read = JsonLines.read(json);
             if (replay.sendsBack() && !isLetterOfTopic(read)) {
                 return Optional.empty();
             }
-            ProducerRecord<byte @Nullable [], byte @Nullable []> record = encoded(
-                    parser.withOptions(replay.parse(json, read, topic, partitions.getAsInt(), encoding)),
-                    json.path("decoding"));
-            warn(record, json, number, partitions.getAsInt());
-            return Optional.of(record);
-        } catch (UnfitData unfit) {
-            throw new CommandFailure(String.valueOf(unfit.getMessage()), unfit);
+            return Optional.of(replayed(json, read, number, partitions.getAsInt()));
+        } catch (UnfitData | SchemaCatalog.Unavailable failure) {
+            throw new CommandFailure(String.valueOf(failure.getMessage()), failure);
         }
+    }
+
+    private ProducerRecord<byte @Nullable [], byte @Nullable []> replayed(
+            JsonNode line, ConsumerRecord<byte[], byte[]> read, long number, int partitions) {
+        boolean keepsKey = encoding.keepsKey(correction, read, line);
+        ProducerRecord<byte @Nullable [], byte @Nullable []> record = encoded(
+                parser.withOptions(replay.parse(line, read, topic, partitions, encoding, keepsKey)),
+                line.path("decoding"),
+                keepsKey);
+        if (!read.topic().equals(topic)
+                || read.partition() < 0
+                || read.partition() >= partitions
+                || !originals.has(read)) {
+            warn(record, line, number, partitions);
+            return record;
+        }
+        Integer partition = record.partition() == null ? correction.partition(read, record.key()) : record.partition();
+        return new ProducerRecord<>(
+                topic, partition, record.timestamp(), record.key(), record.value(), record.headers());
+    }
+
+    @Override
+    public void close() {
+        originals.close();
     }
 
     private boolean isLetterOfTopic(ConsumerRecord<byte[], byte[]> letter) {
@@ -129,7 +155,7 @@ final class RecordLines {
     }
 
     private ProducerRecord<byte @Nullable [], byte @Nullable []> encoded(
-            ProducerRecord<byte @Nullable [], byte @Nullable []> record, JsonNode decoding) {
+            ProducerRecord<byte @Nullable [], byte @Nullable []> record, JsonNode decoding, boolean keepsKey) {
         if (keys.isEmpty() && values.isEmpty()) {
             return record;
         }
@@ -137,7 +163,7 @@ final class RecordLines {
                 topic,
                 record.partition(),
                 record.timestamp(),
-                encode(record, true, decoding.path("key")),
+                keepsKey ? record.key() : encode(record, true, decoding.path("key")),
                 encode(record, false, decoding.path("value")),
                 record.headers());
     }

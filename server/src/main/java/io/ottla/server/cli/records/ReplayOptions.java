@@ -1,6 +1,7 @@
 package io.ottla.server.cli.records;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.records.Correction;
 import io.ottla.records.DeadLetters;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.UnfitData;
@@ -21,7 +22,8 @@ final class ReplayOptions {
 
     @Option(
             names = "--keep-partition",
-            description = "With --json: write each record to the partition that its line names.")
+            description =
+                    "With --json: write each record to the partition that its line names. A record that is still in TOPIC keeps it anyway.")
     private boolean keepPartition;
 
     @Option(names = "--keep-time", description = "With --json: keep the timestamps. Retention then counts from them.")
@@ -52,7 +54,12 @@ final class ReplayOptions {
      * @param schemas a key or value that it encodes is taken from the line's decoded data, if there is any
      */
     ProducerRecord<byte @Nullable [], byte @Nullable []> parse(
-            JsonNode line, ConsumerRecord<byte[], byte[]> read, String topic, int partitions, EncodingOptions schemas) {
+            JsonNode line,
+            ConsumerRecord<byte[], byte[]> read,
+            String topic,
+            int partitions,
+            EncodingOptions schemas,
+            boolean keepsKey) {
         if (keepPartition && (read.partition() < 0 || read.partition() >= partitions)) {
             throw new UnfitData("the field 'partition' must be one of the topic's, 0 to " + (partitions - 1));
         }
@@ -67,7 +74,7 @@ final class ReplayOptions {
                 topic,
                 record.partition(),
                 keepTime && read.timestamp() >= 0 ? read.timestamp() : null,
-                data(line, "key", record.key(), schemas.usesSchema(true)),
+                data(line, "key", record.key(), schemas.usesSchema(true) && !keepsKey),
                 data(line, "value", record.value(), schemas.usesSchema(false)),
                 record.headers());
     }
@@ -75,10 +82,21 @@ final class ReplayOptions {
     private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
         JsonNode decoded = line.path("decoded").path(part);
         JsonNode decoding = line.path("decoding").path(part);
+        boolean isData = decoding.path("format").asText().startsWith("json") || LineEdits.isDecodedEdited(line, part);
         if (forSchema
+                && !isData
                 && (decoding.hasNonNull("problem")
                         || decoding.path("format").asText().equals("hex"))) {
-            throw new UnfitData("the " + part + " has no data for a schema, because it could not be decoded");
+            throw new UnfitData("the " + part
+                    + " has no data for a schema, because it could not be decoded; put the right data into decoded."
+                    + part);
+        }
+        if (forSchema && !decoded.isNull()) {
+            Correction.requireWhole(decoding.path("omitted").textValue());
+        }
+        if (forSchema && decoding.has("contexts")) {
+            throw new UnfitData(
+                    "the schema of the " + part + " is a guess; print the records again with 'tail --context'");
         }
         if (forSchema && decoding.hasNonNull("guess")) {
             String format = decoding.path("format").asText();

@@ -178,13 +178,7 @@ public final class TailCommand implements Callable<Integer> {
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, searches ? "read_committed" : "read_uncommitted");
         settings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS);
         settings.put(ConsumerConfig.METADATA_MAX_AGE_CONFIG, NEW_PARTITIONS_MS);
-        Map<String, Object> all = cluster.clientSettings(settings);
-        // The file may be an application's. Its group must not move, and no topic may appear.
-        all.keySet().removeIf(name -> name.startsWith("group."));
-        all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-        all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-        // TailConsumer moves by itself when retention overtakes it.
-        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        Map<String, Object> all = TailConsumer.withoutTraces(cluster.clientSettings(settings));
         if (isolation != null) {
             all.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, isolation.toString());
         }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
@@ -61,5 +62,15 @@ final class TailConsumer extends KafkaConsumer<byte[], byte[]> {
             err.println("ottla: the offsets " + from + " to " + (to - 1) + " of partition " + partition.partition()
                     + " were deleted before they were read");
         }
+    }
+
+    /** The settings may be an application's. Its group must not move, and no topic may appear. */
+    static Map<String, Object> withoutTraces(Map<String, Object> settings) {
+        settings.keySet().removeIf(name -> name.startsWith("group."));
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        // This class moves by itself when retention overtakes it.
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+        return settings;
     }
 }

@@ -94,7 +94,9 @@ final class TailSearch {
         if (filter.undecoded() > 0) {
             remark(
                     Doubt.UNDECODED,
-                    Words.count(filter.undecoded(), "record") + " could not be decoded, and may match after all");
+                    Words.count(filter.undecoded(), "record")
+                            + " could not be decoded, and may match after all; one is at "
+                            + filter.firstUndecoded().orElseThrow() + ", and --undecodable lists them");
         }
         if (filter.incomparable() > 0) {
             remark(

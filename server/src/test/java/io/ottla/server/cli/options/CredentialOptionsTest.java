@@ -53,16 +53,24 @@ class CredentialOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:9092", "localhost:19092,127.0.0.2:9093", "[::1]:9092"})
     void brokersOnLoopbackKeepTheDefaultRegistry(String brokers) {
-        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> false))
+        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> Optional.empty()))
                 .isEqualTo("http://127.0.0.1:8080");
+    }
+
+    @Test
+    void aTunnelToAnotherClusterDoesNotGetTheDefaultRegistry() {
+        assertThatThrownBy(() -> new RegistryAddress()
+                        .url(new CredentialOptions(), Optional.of("127.0.0.1:19092"), any -> Optional.of(false)))
+                .hasMessageContainingAll("127.0.0.1:19092", "--url");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"192.0.2.1:9092", "127.0.0.1:9092,192.0.2.1:9092"})
     void brokersElsewhereHaveTheDefaultRegistryOnlyIfItIsTheirs(String brokers) {
-        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), brokers::equals))
+        assertThat(new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> Optional.of(true)))
                 .isEqualTo("http://127.0.0.1:8080");
-        assertThatThrownBy(() -> new RegistryAddress().url(new CredentialOptions(), Optional.of(brokers), any -> false))
+        assertThatThrownBy(() -> new RegistryAddress()
+                        .url(new CredentialOptions(), Optional.of(brokers), any -> Optional.empty()))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll(brokers, "--url", "schema.registry.url");
     }
@@ -77,7 +85,7 @@ class CredentialOptionsTest {
         CredentialOptions options =
                 CommandLine.populateCommand(new CredentialOptions(), "--client-config", config.toString());
 
-        String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"), any -> false);
+        String url = new RegistryAddress().url(options, Optional.of("192.0.2.1:9092"), any -> Optional.empty());
 
         assertThat(url).isEqualTo("https://registry.example");
         assertThat(RegistryAccess.ofClientConfig(options, URI.create(url))
@@ -93,11 +101,12 @@ class CredentialOptionsTest {
                 "bootstrap.servers=a:9092,b:9092\nschema.registry.url=http://a:8080");
         CredentialOptions options = CommandLine.populateCommand(new CredentialOptions(), "--client-config=" + config);
 
-        assertThat(new RegistryAddress().url(options, Optional.of("b:9092"), any -> false))
+        assertThat(new RegistryAddress().url(options, Optional.of("b:9092"), any -> Optional.empty()))
                 .isEqualTo("http://a:8080");
-        assertThat(new RegistryAddress().url(options, Optional.of("localhost:9092"), any -> false))
+        assertThat(new RegistryAddress().url(options, Optional.of("localhost:9092"), any -> Optional.empty()))
                 .isEqualTo("http://127.0.0.1:8080");
-        assertThatThrownBy(() -> new RegistryAddress().url(options, Optional.of("127.0.0.1:24092"), any -> false))
+        assertThatThrownBy(() ->
+                        new RegistryAddress().url(options, Optional.of("127.0.0.1:24092"), any -> Optional.empty()))
                 .hasMessageContaining("--url");
     }
 

@@ -6,17 +6,26 @@ const COUNTS = ['undecoded', 'incomparable', 'guessed', 'unreadable', 'deleted']
 export const withDoubts = (earlier, step) => ({
   ...(earlier ?? step),
   ...Object.fromEntries(COUNTS.map((name) => [name, (earlier?.[name] ?? 0) + step[name]])),
+  first_undecoded: earlier?.first_undecoded ?? step.first_undecoded,
   absent_field: earlier && !earlier.absent_field ? null : step.scanned === 0 ? earlier?.absent_field : step.absent_field,
 });
 
 const records = (count, rest) => count > 0 && `${formatAmount(count, 'record')} ${rest}`;
 
 /** Why a search may have missed records, as sentences. */
-export const missed = ({ held_back: held, open_transactions: open, undecoded, incomparable, deleted }) =>
+export const missed = ({
+  held_back: held,
+  open_transactions: open,
+  undecoded,
+  first_undecoded: first,
+  incomparable,
+  deleted,
+}) =>
   [
     held > 0 && `An open transaction holds back ${formatAmount(held, 'offset')} of partition ${open.join(', ')}.`,
     deleted > 0 && `${formatAmount(deleted, 'offset')} went from the topic before the search got there.`,
     records(undecoded, 'could not be decoded, and may match after all.'),
+    undecoded > 0 && first && `One is at ${first}.`,
     records(incomparable, 'had a field that cannot be compared. Beside a time, a number must be epoch milliseconds.'),
   ].filter(Boolean);
 

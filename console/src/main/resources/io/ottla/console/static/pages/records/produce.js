@@ -23,7 +23,10 @@ const FORMATS = {
 const SAME = { same: 'As in the original' };
 const SAMPLE_TIMEOUT_MS = 5000;
 
-const sampleUrl = (subject, version) => consoleApi('sample', { subject, version });
+const sampleUrl = (subject, version, message) => consoleApi('sample', { subject, version, message });
+
+/** Each subject has messages of its own. */
+const messageField = (values, part) => `${part}Message of ${values[`${part}Subject`]}`;
 const usualSubject = (topic, part) => `${topic}-${part.toLowerCase()}`;
 
 /** Warns that a subject's schema will not be used, if there is one or may be one. */
@@ -36,14 +39,20 @@ export const unusedSchemaNotice = (subject, sample) =>
   );
 
 /** Shows the schema that will be used, or warns that the topic's schema will not be. */
-function SchemaHint({ subject, version, used }) {
-  const result = usePolling(sampleUrl(subject, version), 0);
+function SchemaHint({ subject, version, message, used }) {
+  const result = usePolling(sampleUrl(subject, version, message), 0);
   if (!used) return unusedSchemaNotice(subject, result.data);
   return loaded(result, ({ schema, text, problem }) =>
     schema
       ? h('details', null, h('summary', null, `Sample of version ${schema.version}`), jsonView(text))
       : notice('warning', problem),
   );
+}
+
+/** The choice among the messages of a Protobuf schema that has several. */
+function MessageChoice({ subject, version, select }) {
+  const [first, ...others] = usePolling(sampleUrl(subject, version), 0).data?.messages ?? [];
+  return others.length > 0 && select(first, [first, ...others]);
 }
 
 function inputs(field, values, part, original) {
@@ -54,6 +63,10 @@ function inputs(field, values, part, original) {
   const used = { schema: subject, same: original?.[part.toLowerCase()]?.schema?.subject }[format];
   const schema = original?.[part.toLowerCase()]?.schema;
   const own = schema?.subject === subject ? schema?.version : undefined;
+  const version = values[`${part}Version`] || own;
+  const message = values[messageField(values, part)];
+  const select = (first, options) =>
+    field(messageField(values, part), `${part} message`, { options, value: message ?? first });
   return h(
     'div.stack',
     null,
@@ -61,8 +74,9 @@ function inputs(field, values, part, original) {
     format === 'schema' && field(`${part}Subject`, `${part} subject`, { required: true }),
     format === 'schema' &&
       field(`${part}Version`, `${part} version`, { type: 'number', min: 1, placeholder: own ?? 'Newest' }),
+    format === 'schema' && subject && h(MessageChoice, { subject, version, select }),
     typed && field(part, part, { rows: 8, code: /^(schema|json)$/.test(format) ? 'json' : 'text', refusedAs: `${part}: ` }),
-    format === 'schema' && subject && h(SchemaHint, { subject, version: values[`${part}Version`] || own, used: true }),
+    format === 'schema' && subject && h(SchemaHint, { subject, version, message, used: true }),
     format !== 'null' && used !== usual && h(SchemaHint, { subject: usual }),
   );
 }
@@ -73,9 +87,10 @@ function draftOf(values, part, initial, original) {
   const kept = (name) => original && values[name] === initial[name];
   if (format === 'null') return null;
   const version = Number(values[`${part}Version`]) || undefined;
-  if (!version && kept(`${part}Format`) && kept(`${part}Subject`) && kept(part)) return { format: 'same' };
+  const names = [`${part}Format`, `${part}Subject`, messageField(values, part), part];
+  if (!version && names.every(kept)) return { format: 'same' };
   const schema = kept(`${part}Subject`) ? original[part.toLowerCase()]?.schema : null;
-  return { format, text, subject, version, schema_id: schema?.id, message: schema?.message };
+  return { format, text, subject, version, schema_id: schema?.id, message: values[messageField(values, part)] };
 }
 
 /** The node keeps the partition of a record whose topic and key are unchanged. */
@@ -155,6 +170,7 @@ export function produceAgain({ summary: { name }, purpose }, record) {
     const payload = record[part.toLowerCase()];
     initial[`${part}Format`] = formatOf(payload);
     initial[`${part}Subject`] = payload?.schema?.subject ?? usualSubject(name, part);
+    initial[messageField(initial, part)] = payload?.schema?.message ?? undefined;
     initial[part] = !isEditable(payload) ? '' : payload.format === 'text' ? payload.text : indentJson(payload.text);
   }
   produce('Produce again', initial, { ...record, topic: name });

@@ -51,7 +51,7 @@ function schemaName({ id, subject, version, message }) {
 
 function payloadView(title, payload, absent) {
   if (!payload) return h('div.row', null, h('h3', null, title), badge(absent));
-  const { format, size, text, problem, guess, truncated, schema } = payload;
+  const { format, size, text, problem, guess, omitted, truncated, schema } = payload;
   return [
     h(
       'div.spread',
@@ -67,6 +67,7 @@ function payloadView(title, payload, absent) {
       !truncated && h(CopyButton, { what: title.toLowerCase(), text }),
     ),
     problem && notice('warning', problem),
+    omitted && notice(null, 'Some fields are not shown.', `${omitted}.`),
     guess && notice(null, `Reading this as ${format} is a guess.`, guess),
     truncated && notice(null, `Only the start of ${formatBytes(size)} is shown.`, 'Download has all of it.'),
     format === 'text' || format === 'hex' ? codeBlock(text) : jsonView(text),
@@ -84,10 +85,11 @@ function content({ timestamp, key, value, headers, header_count: total }) {
 }
 
 /** One record beside the list, with its neighbours in that list a click away. */
-export function RecordPanel({ topic, place, formats, rows }) {
+export function RecordPanel({ topic, place, formats, undecodable, rows }) {
   const { name } = topic.summary;
   const [partition, offset] = place.split(':');
-  const result = usePolling(consoleApi(path`topics/${name}/partitions/${partition}/records/${offset}`, formats), 0);
+  const url = consoleApi(path`topics/${name}/partitions/${partition}/records/${offset}`, { ...formats, undecodable });
+  const result = usePolling(url, 0);
   const record = result.data;
   const close = () => changeQuery({ record: null });
   const index = rows.findIndex((row) => placeOf(row) === place);
@@ -100,7 +102,7 @@ export function RecordPanel({ topic, place, formats, rows }) {
       'div.record-panel.spread',
       null,
       h('div.row', null, turn('Previous', rows[index - 1]), turn('Next', rows[index + 1]), button('Close', close)),
-      h('div.row', null, formatSelects(formats)),
+      h('div.row', null, formatSelects(formats, record ? [record] : [])),
     ),
     loaded(result, content),
     record &&

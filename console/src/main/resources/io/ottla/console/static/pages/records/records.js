@@ -71,13 +71,14 @@ function Filters({ search }) {
     offset: search.from === 'offset' ? search.at : '0',
     end: isTime(search.before) ? wallClock(Number(search.before)) : '',
   });
-  const apply = ({ from, partition, key, text, where, offset, time: chosen, end }) =>
+  const apply = ({ from, partition, key, text, where, undecodable, offset, time: chosen, end }) =>
     changeQuery({
       from,
       partition,
       key,
       text,
       where,
+      undecodable,
       at: { offset, timestamp: parseWallClock(chosen) }[from],
       before: end ? parseWallClock(end) : null,
       cursor: null,
@@ -98,6 +99,7 @@ function Filters({ search }) {
     field('key', 'Key equals'),
     field('text', 'Contains text'),
     field('where', 'Fields', { placeholder: 'price > 5 and city = Köln' }),
+    field('undecodable', 'Records', { options: { '': 'All', true: 'Undecodable' } }),
     h('button', null, 'Search'),
   );
 }
@@ -128,12 +130,14 @@ function footer(found, tail, onMore) {
   );
 }
 
+const isFiltered = ({ key, text, where, undecodable, before }) => Boolean(key || text || where || undecodable || before);
+
 function emptyText({ searching, remaining, absentField }, search, live) {
   if (absentField) return absentField;
   if (searching) return 'Searching…';
   if (search.from === 'end' && live) return 'Waiting for records…';
   if (remaining > 0) return 'No record matches so far.';
-  return search.key || search.text || search.where || search.before ? 'No record matches.' : 'There is no record here yet.';
+  return isFiltered(search) ? 'No record matches.' : 'There is no record here yet.';
 }
 
 function Results({ name, topic, search, formats, query }) {
@@ -147,9 +151,7 @@ function Results({ name, topic, search, formats, query }) {
     found.more();
   };
   // A phone shows the records first.
-  const [unfolded, setUnfolded] = useState(
-    !tail || Boolean(search.key || search.text || search.where || search.partition || search.before),
-  );
+  const [unfolded, setUnfolded] = useState(!tail || isFiltered(search) || Boolean(search.partition));
   const folding = { class: !unfolded && 'wide-only' };
   const switchZone = (on) => {
     showInUtc(on);
@@ -157,7 +159,7 @@ function Results({ name, topic, search, formats, query }) {
   };
   const tools = [
     button('Filter', () => setUnfolded(!unfolded), { class: 'narrow-only', 'aria-expanded': unfolded }),
-    h('div.row', folding, formatSelects(formats), toggle('UTC', inUtc.get(), switchZone)),
+    h('div.row', folding, formatSelects(formats, rows), toggle('UTC', inUtc.get(), switchZone)),
     tail && toggle('Live', live, setLive),
     rows.some((row) => row.dead_letter_of) && button('Send back', () => sendMatchesBack(name, whole)),
     button('Download', () => downloadMatches(name, whole)),
@@ -179,13 +181,13 @@ function Results({ name, topic, search, formats, query }) {
         footer(found, tail, more),
       ]),
     ),
-    query.record && h(RecordPanel, { topic, place: query.record, formats, rows }),
+    query.record && h(RecordPanel, { topic, place: query.record, formats, undecodable: search.undecodable, rows }),
   ];
 }
 
 export function RecordsTab({ name, query, topic }) {
-  const { from = 'newest', at, partition, key, text, where, before, cursor } = query;
-  const search = { from, at, partition, key, text, where, before, cursor };
+  const { from = 'newest', at, partition, key, text, where, undecodable, before, cursor } = query;
+  const search = { from, at, partition, key, text, where, undecodable, before, cursor };
   const formats = formatsOf(query);
   inUtc.use();
   return [

@@ -1,4 +1,4 @@
-package io.ottla.http.rest.schema;
+package io.ottla.records;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -6,22 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.fuzz.GrowthTarget;
-import io.ottla.records.Format;
-import io.ottla.records.FuzzedSchemas;
-import io.ottla.records.KnownSchema;
-import io.ottla.records.Payload;
-import io.ottla.records.RecordDecoder;
-import io.ottla.records.codec.DataCodec;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
-import io.ottla.records.codec.JsonSchemaCodec;
-import io.ottla.records.codec.ProtobufCodec;
+import io.ottla.records.codec.PlainCodec;
 import io.ottla.records.codec.UnfitData;
 import io.ottla.schemas.Framing;
 import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.SchemaType;
-import io.ottla.schemas.avro.AvroLanguage;
-import io.ottla.schemas.protobuf.ProtobufLanguage;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +20,7 @@ import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * A schema, a zero byte and a record's value. The console's decoder and the REST proxy's read it, and the proxy writes it back.
+ * A schema, a zero byte and a record's value. It is read in both forms, and written back in the standard form.
  *
  * <p>Findings: an exception other than {@link UnfitData} or {@link InvalidSchema}; a text that is longer than the limit allows.
  */
@@ -69,12 +60,12 @@ public record DecodersTarget(SchemaType type) implements GrowthTarget {
         }
         boolean shown = shows(registry.get(), value);
         try {
-            DataCodec codec = codec(schema);
+            PlainCodec codec = PlainCodec.of(type, schema, List.of(), false);
             byte[] json = codec.decode(ByteBuffer.wrap(value), LIMIT);
             assertThat(new String(json, UTF_8).length()).isLessThanOrEqualTo(maxChars(value));
             LIMIT.requireTreeFits(json);
             Optional<JsonNode> data = JsonData.parse(json);
-            data.ifPresent(codec::encode);
+            data.ifPresent(read -> codec.encode(read, false));
             return shown && data.isPresent();
         } catch (UnfitData | InvalidSchema refused) {
             return false;
@@ -92,16 +83,5 @@ public record DecodersTarget(SchemaType type) implements GrowthTarget {
 
     private static int maxChars(byte[] value) {
         return (int) LIMIT.bytes() / 2 + value.length + ID_BYTES;
-    }
-
-    private DataCodec codec(String schema) {
-        return switch (type) {
-            case AVRO ->
-                new AvroCodec(new AvroLanguage().parse(schema, List.of(), false).schema());
-            case JSON -> new JsonSchemaCodec(schema, List.of());
-            case PROTOBUF ->
-                new ProtobufCodec(
-                        new ProtobufLanguage().parse(schema, List.of(), false).file(), false);
-        };
     }
 }
