@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -27,8 +28,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
 
-/** Records of 1 KiB, written and read by HTTP and by Kafka's Java clients; all acknowledgements; records per second. */
+/** Records of 1 KiB, as bytes and as Avro, written and read by HTTP and by Kafka's Java clients; all acknowledgements; records per second. */
 final class RecordsBench {
     static final int BATCH = 100;
 
@@ -43,12 +46,14 @@ final class RecordsBench {
     private final String cluster;
     private final byte[] value = new byte[SIZE];
     private final String base64;
+    private final AvroOrders orders;
 
     RecordsBench(URI http, String kafka, String cluster, int records) {
         this.http = http;
         this.kafka = kafka;
         this.records = records;
         this.cluster = cluster;
+        orders = new AvroOrders(http);
         new Random(1).nextBytes(value);
         base64 = Base64.getEncoder().encodeToString(value);
     }
@@ -61,34 +66,42 @@ final class RecordsBench {
         String prefix = "bench-" + System.nanoTime();
         String java = prefix + "-java";
         String rest = prefix + "-rest";
+        String avro = prefix + "-avro";
         Map<String, Rates> rates = new LinkedHashMap<>();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka))) {
-            admin.createTopics(List.of(new NewTopic(java, 1, (short) 1), new NewTopic(rest, 1, (short) 1)))
+            admin.createTopics(Stream.of(java, rest, avro)
+                            .map(topic -> new NewTopic(topic, 1, (short) 1))
+                            .toList())
                     .all()
                     .get();
-            double producer = round % 2 == 1 ? javaProducer(java) : 0;
-            double batches = batches(rest);
+            double producer = round % 2 == 1 ? javaProducer(java, new ByteArraySerializer(), value) : 0;
+            double batches = batches(rest, "binary", "", '"' + base64 + '"');
             double stream = stream(rest);
             if (round % 2 == 0) {
-                producer = javaProducer(java);
+                producer = javaProducer(java, new ByteArraySerializer(), value);
             }
-            double consumer = javaConsumer(java);
+            double consumer = javaConsumer(java, new ByteArrayDeserializer());
             rates.put("produce-batches", new Rates(batches, producer));
             rates.put("produce-stream", new Rates(stream, producer));
-            rates.put("read-ndjson", new Rates(read(java, "application/x-ndjson"), consumer));
-            rates.put("read-events", new Rates(read(java, "text/event-stream"), consumer));
-            admin.deleteTopics(List.of(java, rest)).all().get();
+            rates.put("read-ndjson", new Rates(read(java, "application/x-ndjson", "BINARY"), consumer));
+            rates.put("read-events", new Rates(read(java, "text/event-stream", "BINARY"), consumer));
+            double avroProducer = javaProducer(avro, orders.serializer(), orders.record());
+            rates.put(
+                    "produce-avro",
+                    new Rates(batches(rest, "avro", orders.schemaField(), orders.json()), avroProducer));
+            rates.put(
+                    "read-avro",
+                    new Rates(read(avro, "application/x-ndjson", "AVRO"), javaConsumer(avro, orders.deserializer())));
+            admin.deleteTopics(List.of(java, rest, avro)).all().get();
         }
         return rates;
     }
 
     /** The proxy's producer is connected already, so this one's start and close are not timed either. */
-    private double javaProducer(String topic) throws Exception {
-        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", kafka, "acks", "all"),
-                new ByteArraySerializer(),
-                new ByteArraySerializer())) {
-            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, null, value);
+    private <T> double javaProducer(String topic, Serializer<T> serializer, T data) throws Exception {
+        try (KafkaProducer<byte[], T> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", kafka, "acks", "all"), new ByteArraySerializer(), serializer)) {
+            ProducerRecord<byte[], T> record = new ProducerRecord<>(topic, 0, null, data);
             producer.send(record).get();
             long begin = System.nanoTime();
             for (int i = 1; i < records; i++) {
@@ -102,11 +115,13 @@ final class RecordsBench {
         }
     }
 
-    private double batches(String topic) throws Exception {
-        String record = "{\"partition\":0,\"value\":\"" + base64 + "\"}";
-        String body = "{\"records\":[" + (record + ",").repeat(BATCH - 1) + record + "]}";
+    private double batches(String topic, String format, String schemaField, String data) throws Exception {
+        String record = "{\"partition\":0,\"value\":" + data + "}";
+        String body = "{" + schemaField + "\"records\":[" + (record + ",").repeat(BATCH - 1) + record + "]}";
         byte[] request = HttpConnection.post(
-                "/topics/" + topic, "application/vnd.kafka.binary.v2+json", body.getBytes(StandardCharsets.UTF_8));
+                "/topics/" + topic,
+                "application/vnd.kafka." + format + ".v2+json",
+                body.getBytes(StandardCharsets.UTF_8));
         ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
         long begin = System.nanoTime();
         try {
@@ -180,9 +195,9 @@ final class RecordsBench {
         }
     }
 
-    private double javaConsumer(String topic) throws IOException {
-        try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", kafka), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+    private double javaConsumer(String topic, Deserializer<?> deserializer) throws IOException {
+        try (KafkaConsumer<byte[], ?> consumer =
+                new KafkaConsumer<>(Map.of("bootstrap.servers", kafka), new ByteArrayDeserializer(), deserializer)) {
             TopicPartition partition = new TopicPartition(topic, 0);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
@@ -199,17 +214,17 @@ final class RecordsBench {
         }
     }
 
-    private double read(String topic, String type) throws Exception {
+    private double read(String topic, String type, String format) throws Exception {
         long begin = System.nanoTime();
         try (HttpConnection connection = new HttpConnection(http)) {
             connection
                     .out()
                     .write(HttpConnection.get(
-                            cluster + "/topics/" + topic + "/records?from=beginning&value_format=BINARY&limit="
+                            cluster + "/topics/" + topic + "/records?from=beginning&value_format=" + format + "&limit="
                                     + records,
                             "Accept: " + type));
             connection.readHead();
-            count(connection, "\"offset\":");
+            count(connection, "\"value\":{\"type\":");
         }
         return rate(begin);
     }
