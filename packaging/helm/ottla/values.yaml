@@ -49,6 +49,9 @@ services:
   heap: ""
   connectWorkers:
 
+# Pods that keep their volume and run no node from their next start on, such as [ottla-2]. For commands that need a stopped node.
+hold: []
+
 update:
   # RollingUpdate, or OnDelete: a pod changes only when you delete it.
   strategy: RollingUpdate

@@ -2,6 +2,14 @@
 # Starts a node with the given arguments, and adds those that Kubernetes cannot put together.
 set -euo pipefail
 
+if [[ -n ${HOLD_FILE:-} ]] && grep -qsxF "$POD_NAME" "$HOLD_FILE"; then
+  echo "the value 'hold' names $POD_NAME, so it runs no node. To start the node, take the name out and delete the pod"
+  touch "$HELD_FILE"
+  trap 'exit 0' TERM
+  while :; do sleep 1; done
+fi
+[[ -z ${HELD_FILE:-} ]] || rm -f "$HELD_FILE"
+
 set -- "$@" "--node-id=$((FIRST_NODE_ID + POD_INDEX))"
 
 if [[ -n ${RACK_FILE:-} ]]; then set -- "$@" "--rack=$(<"$RACK_FILE")"; fi

@@ -85,6 +85,8 @@ spec:
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: POD_INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
+            - {name: HOLD_FILE, value: /etc/ottla/hold/pods}
+            - {name: HELD_FILE, value: /tmp/held}
             {{- if $readsNode }}
             - {name: RACK_FILE, value: /tmp/rack}
             {{- end }}
@@ -97,12 +99,12 @@ spec:
             {{- end }}
           # A node is live also while it waits for the others or recovers its logs.
           startupProbe:
-            httpGet: {path: /health/live, port: http, scheme: {{ upper $scheme }}}
+            exec: {command: [bash, /etc/ottla/config/live.sh, "{{ $scheme }}://127.0.0.1:{{ .Values.ports.http }}/health/live"]}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 150
           livenessProbe:
-            httpGet: {path: /health/live, port: http, scheme: {{ upper $scheme }}}
+            exec: {command: [bash, /etc/ottla/config/live.sh, "{{ $scheme }}://127.0.0.1:{{ .Values.ports.http }}/health/live"]}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
@@ -117,10 +119,15 @@ spec:
                 command: [bash, /etc/ottla/config/pre-stop.sh, "{{ $scheme }}://127.0.0.1:{{ .Values.ports.http }}/health/stoppable", "{{ $waitSeconds }}", /tmp/stop-now]
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts: {{- include "ottla.mounts" . | nindent 12 }}
+            - {name: hold, mountPath: /etc/ottla/hold, readOnly: true}
       volumes:
         - name: config
           configMap:
             name: {{ include "ottla.configMap" . }}
+        - name: hold
+          configMap:
+            name: {{ include "ottla.name" . }}-hold
+            optional: true
         {{- include "ottla.volumes" . | nindent 8 }}
         {{- if $readsNode }}
         # Only the init container gets the token.

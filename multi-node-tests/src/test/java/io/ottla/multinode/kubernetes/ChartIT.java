@@ -266,6 +266,46 @@ class ChartIT {
 
     @Test
     @Tag("long")
+    void aHeldPodRecoversTheClusterAfterTwoClaimsAreLost() {
+        try (Namespace namespace = namespace("recovering")) {
+            namespace.set("update.waitSeconds=1");
+            namespace.deploy(3);
+            namespace.ottla("produce", "orders").input("tea\n").output();
+            await().until(() -> namespace.pod(2).preStop().run().exitCode() == 0);
+            List<Pod> lost = List.of(namespace.pod(0), namespace.pod(1));
+            lost.forEach(Pod::close);
+            for (int id = 0; id < 2; id++) {
+                Folders.delete(namespace.folder().resolve("data-ottla-" + id));
+                namespace.delete("/api/v1", "pods/ottla-" + id + "?gracePeriodSeconds=0");
+            }
+
+            assertThat(namespace.helm("hold={kafka-2}").err()).contains("no pod of this release");
+            assertSucceeds(namespace.helm("hold={ottla-2}"));
+            assertThat(namespace.stopped()).isEmpty();
+            replace(namespace, 2);
+            await().until(() -> namespace.pod(2).log().contains("runs no node"));
+            assertThat(namespace.pod(2).passes("livenessProbe")).isTrue();
+            assertThat(namespace.pod(2).passes("readinessProbe")).isFalse();
+            namespace
+                    .pod(2)
+                    .exec(List.of("ottla", "cluster", "recover", "--data", "/var/lib/ottla", "--execute"))
+                    .output();
+            assertSucceeds(namespace.helm());
+            replace(namespace, 2);
+
+            namespace.awaitPods(3);
+            assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
+        }
+    }
+
+    private static void replace(Namespace namespace, int id) {
+        Pod old = namespace.pod(id);
+        namespace.delete("/api/v1", "pods/ottla-" + id);
+        namespace.until("the successor", ready -> namespace.pod(id) != null && namespace.pod(id) != old);
+    }
+
+    @Test
+    @Tag("long")
     void changedSettingsRestartOnePodAtATimeAndPreStopNamesWhatItWaitedFor() {
         try (Namespace namespace = namespace("rolling")) {
             namespace.set("update.waitSeconds=20");

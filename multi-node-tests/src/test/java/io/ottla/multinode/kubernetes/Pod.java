@@ -80,6 +80,12 @@ final class Pod implements AutoCloseable {
 
     /** Whether a probe, such as {@code readinessProbe}, passes. Like a kubelet it accepts any certificate. */
     boolean passes(String probe) {
+        if (container.required(probe).has("exec")) {
+            return exec(Json.texts(container.get(probe).at("/exec/command")))
+                            .run()
+                            .exitCode()
+                    == 0;
+        }
         JsonNode get = container.required(probe).required("httpGet");
         String url = get.get("scheme").asText() + "://"
                 + address(get.get("port").asText()) + get.get("path").asText();
@@ -103,7 +109,8 @@ final class Pod implements AutoCloseable {
         processes()
                 .filter(one -> one.info().command().orElse("").endsWith("/java"))
                 .findFirst()
-                .ifPresent(ProcessHandle::destroy);
+                .orElse(process.toHandle())
+                .destroy();
         await("the end of " + Json.name(pod)).until(() -> !process.isAlive());
         return process.exitValue();
     }
