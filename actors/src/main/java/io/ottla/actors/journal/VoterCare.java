@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 final class VoterCare {
     private static final Logger log = LoggerFactory.getLogger(VoterCare.class);
     private static final long LEARN_WITHIN_MS = 15_000;
+    private static final long ANSWER_WITHIN_MS = 5_000;
     private static final long AVOID_FOR_MS = 60_000;
 
     private final UUID here;
@@ -35,6 +37,10 @@ final class VoterCare {
     private List<VoterCandidate> candidates = List.of();
     private Set<Integer> decommissioned = Set.of();
     private long learningSinceMs;
+    private @Nullable Question question;
+
+    /** The round of messages that these future voters must answer, with the entries up to {@code index}. */
+    private record Question(List<VoterAt> voters, long round, long index, long atMs) {}
 
     /**
      * Care for the voters of one session.
@@ -122,17 +128,33 @@ final class VoterCare {
         } else if (replication.learnerIsCaughtUp()) {
             ArrayList<VoterAt> more = new ArrayList<>(replication.voters().voters());
             more.add(next);
-            change(replication, more, nowMs);
-            replication.teach(Optional.empty(), nowMs);
+            if (change(replication, more, nowMs)) {
+                replication.teach(Optional.empty(), nowMs);
+            }
         } else if (nowMs - learningSinceMs > LEARN_WITHIN_MS) {
             avoidUntilMs.put(next.directoryId(), nowMs + AVOID_FOR_MS);
         }
     }
 
-    private static void change(Replication replication, List<VoterAt> voters, long nowMs) {
+    /**
+     * Changes the voters once a majority of the new ones has answered a question that came after the cause (safety rule Q9). A voter that
+     * hangs counts as live until it is fenced. Returns whether they have changed.
+     */
+    private boolean change(Replication replication, List<VoterAt> voters, long nowMs) {
+        if (voters.size() != replication.voters().voters().size()) {
+            Question asked = question;
+            if (asked == null || !asked.voters().equals(voters) || nowMs - asked.atMs() > ANSWER_WITHIN_MS) {
+                asked = new Question(voters, replication.confirm(nowMs), replication.commitIndex(), nowMs);
+                question = asked;
+            }
+            if (!replication.haveAnswered(voters, asked.round(), asked.index())) {
+                return false;
+            }
+        }
         log.info(
                 "voters of the metadata journal: {}",
                 voters.stream().map(VoterAt::nodeId).toList());
-        replication.changeVoters(voters, nowMs);
+        question = null;
+        return replication.changeVoters(voters, nowMs).isPresent();
     }
 }

@@ -118,6 +118,15 @@ public final class Replication {
         return ofMajority(Follower::answeredRound);
     }
 
+    /** Whether a majority of these voters has answered this round or a later one, and has the entries up to this index. */
+    public boolean haveAnswered(List<VoterAt> voters, long sinceRound, long index) {
+        return voters.stream()
+                        .map(voter -> followers.get(voter.directoryId()))
+                        .filter(one -> one != null && one.answeredRound() >= sinceRound && one.matched() >= index)
+                        .count()
+                > voters.size() / 2;
+    }
+
     /** Takes a voter's answer. */
     public void onReply(VoterReply reply, long nowMs) {
         Follower follower = followers.get(reply.directoryId());
