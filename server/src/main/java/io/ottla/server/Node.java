@@ -9,6 +9,7 @@ import io.ottla.protocol.net.PortSecurity;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.NodeCertificate;
 import io.ottla.server.folders.FolderLock;
+import io.ottla.server.folders.FolderOwner;
 import io.ottla.server.folders.FoundFolders;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.listeners.PortClaims;
@@ -249,6 +250,10 @@ public final class Node implements AutoCloseable {
 
     /** Failures that an operator can do something about are told in one line; others keep their cause for the log. */
     private static StartFailure startFailure(Throwable failure) {
+        Optional<String> denial = failure instanceof StartFailure ? Optional.empty() : FolderOwner.denial(failure);
+        if (denial.isPresent()) {
+            return StartFailure.failed(denial.get(), failure);
+        }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof StartFailure known) {
                 return known;

@@ -4,6 +4,7 @@ import io.ottla.actors.journal.state.WriterId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,8 @@ record Promise(long epoch, UUID writerId, UUID directoryId) {
                 TextChecksum.require(promise.text(), lines.get(3));
             }
             return Optional.of(promise);
+        } catch (AccessDeniedException denied) {
+            throw new UncheckedIOException("cannot read the promise in " + file, denied);
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new JournalDamagedException(
                     "the promise in " + file + " is unreadable (" + e.getMessage() + "). " + QuorumFolder.REMEDY);

@@ -6,6 +6,7 @@ import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,8 @@ final class VotersFile {
                 TextChecksum.require(text(known, ""), first[2]);
             }
             return Optional.of(known);
+        } catch (AccessDeniedException denied) {
+            throw new UncheckedIOException("cannot read the list of voters in " + file, denied);
         } catch (IOException | IndexOutOfBoundsException | IllegalArgumentException e) {
             throw new JournalDamagedException("the list of voters in " + file + " is unreadable (" + e.getMessage()
                     + "). " + QuorumFolder.REMEDY);

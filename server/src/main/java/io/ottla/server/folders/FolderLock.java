@@ -32,7 +32,7 @@ public final class FolderLock implements AutoCloseable {
             channel.close();
             throw StartFailure.failed(inUse(folder));
         } catch (IOException e) {
-            throw StartFailure.failed("cannot lock " + file + ": " + e.getMessage(), e);
+            throw StartFailure.failed(FolderOwner.denial(e).orElse("cannot lock " + file + ": " + e.getMessage()), e);
         }
     }
 

@@ -6,7 +6,10 @@ import io.ottla.actors.journal.QuorumRecovery;
 import io.ottla.server.lifecycle.StartFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessMode;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 
 /** Repairs of a data folder whose node does not run. */
 public final class StoppedNode {
@@ -19,20 +22,30 @@ public final class StoppedNode {
      * @throws StartFailure if the node runs, or has no intact copy of the journal
      */
     public static String recoverQuorum(Path dataDir, boolean execute) {
+        Instant began = Instant.now();
         Path journal = dataDir.resolve("quorum");
-        if (MetaProperties.load(journal).isEmpty()) {
-            throw StartFailure.usage(dataDir + " is not the data folder of a node: name one with --data");
-        }
-        FolderLock lock = FolderLock.take(journal);
-        try (lock) {
-            QuorumRecovery.Found found = QuorumRecovery.run(journal, execute);
-            return "voters " + found.voters() + ", last entry " + found.lastIndex() + " of epoch " + found.lastEpoch();
+        try {
+            if (!Files.notExists(journal) && !Files.isRegularFile(dataDir)) {
+                journal.getFileSystem().provider().checkAccess(journal, AccessMode.EXECUTE);
+            }
+            if (MetaProperties.load(journal).isEmpty()) {
+                throw StartFailure.usage(dataDir + " is not the data folder of a node: name one with --data");
+            }
+            FolderLock lock = FolderLock.take(journal);
+            try (lock) {
+                QuorumRecovery.Found found = QuorumRecovery.run(journal, execute);
+                return "voters " + found.voters() + ", last entry " + found.lastIndex() + " of epoch "
+                        + found.lastEpoch();
+            } finally {
+                FolderOwner.restore(journal, 1, began);
+            }
         } catch (IOException
                 | UncheckedIOException
                 | IllegalArgumentException
                 | JournalDamagedException
                 | NewerJournalException e) {
-            throw StartFailure.failed("cannot recover " + journal + ": " + e.getMessage(), e);
+            throw StartFailure.failed(
+                    "cannot recover " + journal + ": " + FolderOwner.denial(e).orElseGet(e::getMessage), e);
         }
     }
 }

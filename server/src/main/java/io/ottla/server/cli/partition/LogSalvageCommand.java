@@ -3,6 +3,7 @@ package io.ottla.server.cli.partition;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.folders.FolderOwner;
 import io.ottla.storage.LogSalvage;
 import io.ottla.storage.LostMarker;
 import io.ottla.storage.directory.StoppedLog;
@@ -10,6 +11,7 @@ import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.LogDirLockedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -105,8 +107,15 @@ public final class LogSalvageCommand implements Callable<Integer> {
             console.out().println("Nothing was changed. To give these offsets up, add --execute.");
             return;
         }
-        salvage.execute(System.currentTimeMillis())
-                .ifPresent(stray -> console.out().println("The damaged bytes are kept in " + stray + "."));
+        Instant began = Instant.now();
+        try {
+            salvage.execute(began.toEpochMilli())
+                    .ifPresent(stray -> console.out().println("The damaged bytes are kept in " + stray + "."));
+        } finally {
+            // The stray log lies beside the partition's folder.
+            FolderOwner.restore(
+                    folder.toAbsolutePath().normalize().resolve("..").normalize(), 2, began);
+        }
         console.out().println("The offsets are given up. Start the node.");
     }
 }
