@@ -9,6 +9,7 @@ import io.ottla.registry.state.RegistryImage;
 import io.ottla.registry.state.RegistryRoom;
 import io.ottla.registry.state.SchemaReader;
 import io.ottla.registry.state.SchemaVersion;
+import io.ottla.registry.state.SkippedIds;
 import io.ottla.registry.state.SubjectName;
 import io.ottla.registry.store.Outcome;
 import io.ottla.registry.store.RegistrySettings;
@@ -24,6 +25,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final LevelView view;
     private final Function<String, Optional<String>> writeRefusal;
     private final ToLongFunction<String> generation;
+    private final IntSupplier skippedIds;
     private final SchemaReader schemas = new SchemaReader();
     private @Nullable SchemaLog log;
     private final RegistryRoom room;
@@ -57,7 +60,7 @@ public final class SchemaRegistry implements AutoCloseable {
      * @param level2 false while such nodes may run
      */
     public SchemaRegistry(RegistrySettings settings, BooleanSupplier level2) {
-        this(settings, level2, topic -> Optional.empty(), topic -> 0);
+        this(settings, level2, topic -> Optional.empty(), topic -> 0, () -> 0);
     }
 
     /**
@@ -65,12 +68,15 @@ public final class SchemaRegistry implements AutoCloseable {
      *
      * @param writeRefusal why a topic is read-only now, if it is
      * @param generation changes when a topic is created anew, or a link may have replaced its records
+     * @param skippedIds new schemas get ids above this one
      */
     public SchemaRegistry(
             RegistrySettings settings,
             BooleanSupplier level2,
             Function<String, Optional<String>> writeRefusal,
-            ToLongFunction<String> generation) {
+            ToLongFunction<String> generation,
+            IntSupplier skippedIds) {
+        this.skippedIds = skippedIds;
         this.generation = generation;
         this.writeRefusal = writeRefusal;
         this.settings = settings;
@@ -140,7 +146,10 @@ public final class SchemaRegistry implements AutoCloseable {
             });
         }
         SchemaTrail trail = new SchemaTrail(principal);
-        return begun().write(image -> trail.decided(room.require(principal, image, command.apply(view.of(image)))))
+        return begun().write(image -> trail.decided(room.require(
+                        principal,
+                        image,
+                        SkippedIds.decide(image, skippedIds.getAsInt(), skipped -> command.apply(view.of(skipped))))))
                 .whenComplete(trail::ended);
     }
 

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import akka.Done;
+import akka.actor.ActorSystemImpl;
 import akka.actor.BootstrapSetup;
 import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
@@ -151,5 +152,10 @@ final class ActorSystems {
         } catch (TimeoutException e) {
             throw new CompletionException("the actor system did not terminate", e);
         }
+    }
+
+    /** Whether the actor system has begun to end, or has ended. */
+    static boolean isEnding(ActorSystem<?> system) {
+        return ((ActorSystemImpl) system.classicSystem()).isTerminating();
     }
 }

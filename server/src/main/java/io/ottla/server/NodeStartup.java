@@ -12,6 +12,7 @@ import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.NodeIdentity;
 import io.ottla.actors.node.vitals.VitalActor;
 import io.ottla.actors.node.vitals.Vitals;
+import io.ottla.actors.reply.Stages;
 import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.metrics.RequestMetrics;
@@ -49,6 +50,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /** One attempt to start a node. It opens the parts in dependency order, and closes them all if it fails in any way. */
 final class NodeStartup {
@@ -66,6 +68,8 @@ final class NodeStartup {
 
     /** Set once the broker has closed its logs; until then the actors must end before the disks close. */
     private final AtomicBoolean brokerHasStopped = new AtomicBoolean();
+
+    private @Nullable ActorSystem<Void> actors;
 
     private NodeStartup(NodeOptions options, NodeSettings settings) {
         this.options = options;
@@ -93,13 +97,22 @@ final class NodeStartup {
         try {
             return Awaits.unchecked(() -> startup.serve(startup.admit()));
         } catch (RuntimeException | Error failure) {
+            // Akka refuses new actors and timers with this exception while it ends.
+            boolean endedFirst = Stages.unwrap(failure) instanceof IllegalStateException && startup.actorsEnd();
             try {
                 Awaits.uninterruptibly(startup.resources::close);
             } catch (RuntimeException alsoFailed) {
                 failure.addSuppressed(alsoFailed);
             }
+            if (endedFirst) {
+                throw new Awaits.EndedFirst();
+            }
             throw failure;
         }
+    }
+
+    private boolean actorsEnd() {
+        return actors != null && ActorSystems.isEnding(actors);
     }
 
     /** Binds the ports, finds the node's cluster and opens its folders. */
@@ -119,6 +132,7 @@ final class NodeStartup {
         // Folders without a journal may be of Apache Kafka: they are not touched until a cluster has admitted them.
         Optional<OpenDisks> early = found.journalIsLost() ? Optional.empty() : Optional.of(open(found));
         ActorSystem<Void> system = starting.join();
+        actors = system;
         tls.ifPresent(certificates -> certificates.follow(system));
         Vitals vitals = Vitals.start(system);
         long silenceMs = settings.broker().getLong(LivenessTiming.SETTING);

@@ -62,7 +62,7 @@ public final class PartitionFolder {
     }
 
     /** The name of a stray log with committed records that a replica truncated at this time. */
-    static String cutTailName(TopicPartition partition, Instant since) {
+    public static String cutTailName(TopicPartition partition, Instant since) {
         return strayName(partition, since, CUT);
     }
 

@@ -3,6 +3,7 @@ package io.ottla.actors.journal;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.StoredJournal;
 import io.ottla.actors.remote.NodeAddress;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -10,9 +11,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,6 +30,7 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
             "If the other voters run, move the folder with that file aside, and the node copies"
                     + " the journal from them. Restore the only voter's data folder from a backup.";
 
+    static final String OUTDATED = "outdated-";
     static final String PROMISE = "promise";
     static final String LOG = "journal.log";
     static final String VOTERS = "voters";
@@ -112,6 +116,12 @@ public record QuorumFolder(UUID directoryId, KnownVoters voters) {
             throw new IOException(
                     file.getFileName() + " is unreadable (" + failure.getMessage() + "). " + REMEDY, failure);
         }
+    }
+
+    /** Whether the folder has set a journal aside since this time, because the cluster went back without it. */
+    public static boolean wasOutdatedSince(Path folder, Instant time) {
+        File[] aside = folder.toFile().listFiles((unused, name) -> name.startsWith(OUTDATED));
+        return aside != null && Stream.of(aside).anyMatch(one -> one.lastModified() > time.toEpochMilli());
     }
 
     /** The newest voters that the folder was formatted with or heard of. */

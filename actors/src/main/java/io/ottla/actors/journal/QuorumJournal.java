@@ -193,7 +193,13 @@ public final class QuorumJournal implements Extension {
 
     /** Tells the addresses of all nodes that this one knows of: where to look for voters. */
     public void peers(Collection<NodeAddress> nodes) {
+        voter.tell(VoterActor.MeetsPeers.INSTANCE);
         writer.tell(new WriterActor.Peers(List.copyOf(nodes)));
+    }
+
+    /** Tells the voters that another node knows of. If a recovery named them without this node's journal, the node restarts without it. */
+    public void hear(KnownVoters voters) {
+        voter.tell(new VoterActor.Hear(voters));
     }
 
     /** Tells the registered brokers, from which the writer chooses the voters (rule Q6). */

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.ottla.actors.courier.Courier;
+import io.ottla.actors.journal.state.ContradictedJournalException;
 import io.ottla.actors.journal.state.DiskWrite;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterReply;
@@ -56,6 +57,8 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
 
     private String broken = "";
     private long brokenAtMs;
+    private boolean restarts;
+    private boolean meetsPeers;
 
     private VoterActor(ActorContext<Command> context, VoterFolder folder, long compactAfterBytes, VoterEvents events) {
         super(context);
@@ -73,7 +76,15 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
     }
 
     /** What it can be told; {@link Parcel}s come from other nodes. */
-    sealed interface Command permits Ask, BelongTo, Parcel {}
+    sealed interface Command permits Ask, BelongTo, Hear, MeetsPeers, Parcel {}
+
+    /** The node talks to others from now on. */
+    enum MeetsPeers implements Command {
+        INSTANCE
+    }
+
+    /** Another node knows of these voters. */
+    record Hear(KnownVoters voters) implements Command {}
 
     /** This is the node's number, and its cluster. */
     record BelongTo(int nodeId, String clusterId) implements Command {}
@@ -98,6 +109,14 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         return newReceiveBuilder()
                 .onMessage(Ask.class, this::onAsk)
                 .onMessage(BelongTo.class, this::onBelongTo)
+                .onMessage(Hear.class, hear -> {
+                    answer(new VoterRequest.Describe(hear.voters()));
+                    return this;
+                })
+                .onMessageEquals(MeetsPeers.INSTANCE, () -> {
+                    meetsPeers = true;
+                    return this;
+                })
                 .onMessage(Parcel.class, this::onParcel)
                 .onSignal(PostStop.class, stopped -> {
                     checkFiles();
@@ -120,6 +139,10 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
     }
 
     private Behavior<Command> onParcel(Parcel parcel) {
+        if (!meetsPeers && known.recoveries() > 0 && known.voters().size() == 1) {
+            // Its epoch would depose the controller of voters that still run. The membership checks for those first.
+            return this;
+        }
         parcels.unpack(cluster, parcel).ifPresent(request -> {
             VoterReply reply = answer(request);
             parcel.replyTo().ifPresent(asker -> reply(asker, reply, parcel.idle()));
@@ -147,7 +170,17 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         if (voter == null || store == null) {
             return new VoterReply.Broken(UNKNOWN_FOLDER, broken);
         }
-        VoterStep step = voter.handle(request, nowMs());
+        VoterStep step;
+        try {
+            step = voter.handle(request, nowMs());
+        } catch (ContradictedJournalException contradicted) {
+            return startOver(
+                    known, "the other voters have an older history than this one: " + contradicted.getMessage());
+        }
+        KnownVoters newest = known.orNewer(voter.known());
+        if (voter.isOutdatedBy(newest)) {
+            return startOver(newest, "the metadata journal was recovered without this node");
+        }
         try {
             for (DiskWrite write : step.writes()) {
                 store.write(write);
@@ -157,6 +190,23 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
         }
         learn(voter.known());
         return step.reply();
+    }
+
+    /** Others know a node by the id of its folder, so the node restarts with the new one. */
+    private VoterReply startOver(KnownVoters others, String why) {
+        getContext()
+                .getLog()
+                .warn(
+                        "{}. This node keeps its journal in {}/{}*, and restarts to copy the cluster's",
+                        why,
+                        folder.folder(),
+                        QuorumFolder.OUTDATED);
+        close();
+        folder.setAside(QuorumFolder.OUTDATED, others);
+        broken = why;
+        restarts = true;
+        getContext().getSystem().terminate();
+        return new VoterReply.Broken(UNKNOWN_FOLDER, why);
     }
 
     /** Only a start reads the files. Damage would stay unseen until then, and a restart of all nodes could meet it on a majority. */
@@ -194,7 +244,7 @@ final class VoterActor extends AbstractBehavior<VoterActor.Command> {
 
     private boolean mayOpenAgain() {
         boolean diskIsKnown = store == null || !store.isUnusable();
-        return diskIsKnown && nowMs() - brokenAtMs >= OPEN_AGAIN_AFTER.toMillis();
+        return diskIsKnown && !restarts && nowMs() - brokenAtMs >= OPEN_AGAIN_AFTER.toMillis();
     }
 
     private void open() {

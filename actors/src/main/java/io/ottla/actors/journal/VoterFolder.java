@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 record VoterFolder(Path folder, int nodeId, NodeAddress address, boolean alone) {
     private static final Logger log = LoggerFactory.getLogger(VoterFolder.class);
+    private static final String DAMAGED = "damaged-";
 
     /**
      * Opens the folder.
@@ -82,10 +83,15 @@ record VoterFolder(Path folder, int nodeId, NodeAddress address, boolean alone) 
                 "{}. This node sets its copy aside, and asks the other voters for a new one."
                         + " If most voters have lost theirs, use `ottla cluster recover`",
                 damage.getMessage());
+        setAside(DAMAGED, others);
+    }
+
+    /** Keeps the journal in a subfolder whose name has this prefix, and formats the folder with a new id. */
+    void setAside(String prefix, KnownVoters others) {
         try {
-            VoterStore.setAside(folder);
+            VoterStore.setAside(folder, prefix);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot set the damaged journal in " + folder + " aside", e);
+            throw new UncheckedIOException("cannot set the journal in " + folder + " aside", e);
         }
         remember(others);
         QuorumFolder.format(folder, new KnownVoters(0, 0, List.of()), UUID.randomUUID());

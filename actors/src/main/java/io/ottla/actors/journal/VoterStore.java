@@ -220,8 +220,8 @@ final class VoterStore implements AutoCloseable {
     }
 
     /** Puts everything but the lists of voters out of the way, into a folder of its own. */
-    static void setAside(Path folder) throws IOException {
-        Path aside = folder.resolve("damaged-" + UUID.randomUUID());
+    static void setAside(Path folder, String prefix) throws IOException {
+        Path aside = folder.resolve(prefix + UUID.randomUUID());
         Files.createDirectory(aside);
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.filter(VoterStore::isOfVoter).toList()) {

@@ -3,6 +3,7 @@ package io.ottla.actors.membership;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Receive;
 import akka.cluster.typed.Join;
+import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.membership.MembershipProtocol.Command;
 import io.ottla.actors.membership.state.BrokerlessEntry;
@@ -12,10 +13,12 @@ import io.ottla.actors.membership.state.JoinAttempts;
 import io.ottla.actors.membership.state.JoinStep;
 import io.ottla.actors.membership.state.Joining;
 import io.ottla.actors.membership.state.MemberAt;
+import io.ottla.actors.membership.state.RivalVoters;
 import io.ottla.actors.membership.state.Standing;
 import io.ottla.actors.membership.state.SuspendDetector;
 import io.ottla.actors.remote.NodeAddress;
 import java.util.List;
+import java.util.Optional;
 
 /** A node whose folders belong to a cluster, on its way into it (safety rule M1). */
 final class Entering extends MembershipBehavior {
@@ -50,7 +53,10 @@ final class Entering extends MembershipBehavior {
 
     private Behavior<Command> onEnter(MembershipProtocol.Enter enter) {
         core.opened(enter.journal());
-        enter.journal().peers(core.contacts());
+        if (recoveredAlone().isEmpty()) {
+            // The voters of a recovery make others drop their journals, so those hear of them only once this node runs.
+            enter.journal().peers(core.contacts());
+        }
         core.contacts().forEach(core::greet);
         return step();
     }
@@ -87,6 +93,9 @@ final class Entering extends MembershipBehavior {
         String theirs = from.clusterId().orElse("");
         if (theirs.equals(own)) {
             foreigners.heardOwn();
+            if (from.voters().filter(voters -> !fitsOwn(voters, from)).isPresent()) {
+                return this;
+            }
             attempts.heard(new MemberAt(from.address(), from.uid()), from.members());
             if (core.isBrokerless()) {
                 BrokerlessEntry.refusal(from.standing(), from.level()).ifPresent(core.outcome()::refuse);
@@ -100,6 +109,23 @@ final class Entering extends MembershipBehavior {
         // Nobody of this cluster is at that address. A node without a cluster joins when there is something to join.
         joining.heard(from.address(), Heard.refusal(core.nowMs()));
         return this;
+    }
+
+    /** Whether this node may take the other's word, as far as recoveries go. A node joins only without a journal that one has replaced. */
+    private boolean fitsOwn(KnownVoters theirs, NodeStatus from) {
+        if (theirs.recoveries() > core.voters().map(KnownVoters::recoveries).orElse(0L)) {
+            core.journal().ifPresent(journal -> journal.recovered(theirs));
+            return false;
+        }
+        Optional<String> refusal = recoveredAlone()
+                .filter(unused -> from.standing() == Standing.UP)
+                .flatMap(own -> RivalVoters.refusal(own, theirs, from.members()));
+        refusal.ifPresent(core.outcome()::refuse);
+        return refusal.isEmpty();
+    }
+
+    private Optional<KnownVoters> recoveredAlone() {
+        return core.voters().filter(known -> known.recoveries() > 0 && votesAlone());
     }
 
     /** Nobody waits for a node without a broker to begin the membership. */
@@ -240,6 +266,7 @@ final class Entering extends MembershipBehavior {
         }
         core.standing(Standing.UP);
         core.timers().cancel(Membership.TICK);
+        recoveredAlone().flatMap(unused -> core.journal()).ifPresent(journal -> journal.peers(core.contacts()));
         core.outcome().entered().complete(null);
         // An answer would let a node join whose id nobody has checked.
         MembershipProtocol.Hello news = new MembershipProtocol.Hello(core.status());

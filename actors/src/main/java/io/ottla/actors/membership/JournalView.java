@@ -16,4 +16,7 @@ public interface JournalView {
 
     /** Told where other nodes are, whenever that changes: where voters may be. */
     void peers(Collection<NodeAddress> addresses);
+
+    /** Told of voters that a later recovery has named. {@link #knownVoters} follows, unless the node restarts to drop its old journal. */
+    void recovered(KnownVoters voters);
 }

@@ -120,7 +120,9 @@ public final class BrokerNode<C extends Coordination> {
         Cordon.of(started).findFault(started.logDirs()).ifPresent(LoggerFactory.getLogger(BrokerNode.class)::warn);
         CompletableFuture<@Nullable Void> serving = new CompletableFuture<>();
         LiveSettings settings = new LiveSettings(identity.nodeId(), started);
-        membership.enter(new JournalOfNode(system.classicSystem(), identity));
+        JournalOfNode journal = new JournalOfNode(system.classicSystem(), identity);
+        // Until the journal is open, the membership knows only the voters that began the cluster.
+        QuorumJournal.get(system.classicSystem()).opened().whenComplete((opened, failure) -> membership.enter(journal));
         MetadataCache metadata = new MetadataCache();
         ActorRef<Controller.Command> controller = ControllerOfNode.start(
                 system,

@@ -154,7 +154,7 @@ final class DirectoryWork implements WarningSource {
         return Finding.of(
                 WarningKind.CUT_RECORDS,
                 folder.toString(),
-                "a replica has lost or cut records that may have been committed; this folder keeps them until ottla.unclaimed.logs.retention.ms has passed",
+                "a replica has lost or cut records that may have been committed, or the metadata has forgotten their topic; this folder keeps them until ottla.unclaimed.logs.retention.ms has passed",
                 0);
     }
 

@@ -8,6 +8,7 @@ import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.ReplicaLocation;
 import io.ottla.limits.Capability;
@@ -16,7 +17,10 @@ import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FoundLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.SecondLogs;
+import io.ottla.storage.directory.StrayLogs;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -288,9 +292,12 @@ public final class Disks implements AutoCloseable {
 
     /**
      * Sets aside the logs that the metadata does not assign to this node. Their topics were deleted while the node was down, or the
-     * metadata is older than the logs. They are kept for a while; see {@link #deleteUnclaimedSince}.
+     * metadata is older than the logs. They are kept for a while; see {@link #deleteUnclaimedSince}. The node warns of those whose
+     * topics are unknown on the day after the metadata went back.
      */
     void setUnclaimedAside(MetadataImage image, int nodeId, long nowMs) {
+        Instant yesterday = Instant.ofEpochMilli(nowMs).minus(Duration.ofDays(1));
+        boolean wentBack = Recoveries.of(image).happenedSince(yesterday) || held.journalWasOutdatedSince(yesterday);
         for (DiskOfNode disk : disks) {
             for (FoundFuture future : disk.directory().futures().found()) {
                 if (!isClaimed(future.topicId(), future.partition(), image, nodeId)) {
@@ -302,7 +309,13 @@ public final class Disks implements AutoCloseable {
             for (FoundLog found : disk.directory().found()) {
                 if (!isClaimed(found.topicId(), found.partition().partition(), image, nodeId)) {
                     forget(new TopicIdPartition(found.topicId(), found.partition()));
-                    disk.tryTo(() -> disk.directory().strays().setAside(found, nowMs));
+                    StrayLogs strays = disk.directory().strays();
+                    boolean isForgotten =
+                            wentBack && image.topics().topic(found.topicId()).isEmpty();
+                    disk.tryTo(
+                            isForgotten
+                                    ? () -> strays.setAsideAsCut(found, nowMs)
+                                    : () -> strays.setAside(found, nowMs));
                 }
             }
         }

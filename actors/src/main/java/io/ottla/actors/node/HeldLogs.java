@@ -1,11 +1,13 @@
 package io.ottla.actors.node;
 
 import io.ottla.actors.journal.DurableFile;
+import io.ottla.actors.journal.QuorumFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -91,6 +93,13 @@ public final class HeldLogs implements AutoCloseable {
             log.warn("cannot read {}; every log that is missing counts as lost", file, damaged);
         }
         return logs;
+    }
+
+    /** Whether the journal beside this list was set aside since this time. */
+    boolean journalWasOutdatedSince(Instant time) {
+        return file.map(Path::getParent)
+                .filter(folder -> QuorumFolder.wasOutdatedSince(folder, time))
+                .isPresent();
     }
 
     private void parse(String text, long cleanShutdownEpoch) {

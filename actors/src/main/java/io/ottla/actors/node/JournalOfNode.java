@@ -34,4 +34,9 @@ final class JournalOfNode implements JournalView {
     public void peers(Collection<NodeAddress> addresses) {
         journal.peers(addresses);
     }
+
+    @Override
+    public void recovered(KnownVoters voters) {
+        journal.hear(voters);
+    }
 }

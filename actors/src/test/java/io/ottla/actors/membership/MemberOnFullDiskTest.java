@@ -86,6 +86,9 @@ class MemberOnFullDiskTest {
     /** A journal that knows of voters and of nothing else. */
     private record JournalOf(Optional<KnownVoters> knownVoters, UUID directoryId) implements JournalView {
         @Override
+        public void recovered(KnownVoters voters) {}
+
+        @Override
         public void peers(Collection<NodeAddress> addresses) {}
     }
 }

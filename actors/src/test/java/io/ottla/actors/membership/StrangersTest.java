@@ -395,6 +395,9 @@ class StrangersTest {
     /** A journal that knows of voters and of nothing else. */
     private record JournalOf(AtomicReference<Optional<KnownVoters>> voters, UUID directoryId) implements JournalView {
         @Override
+        public void recovered(KnownVoters voters) {}
+
+        @Override
         public Optional<KnownVoters> knownVoters() {
             return voters.get();
         }

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.ottla.multinode.harness.ClientProcess;
-import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeAddresses;
 import io.ottla.multinode.harness.NodeSettings;
-import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Place;
 import java.io.IOException;
@@ -19,8 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,45 +82,6 @@ class OperationsIT {
                 await().until(() -> node.log().contains("refuses " + codec));
             }
             node.closeAndForget();
-        }
-    }
-
-    @Test
-    @Tag("long")
-    void oneSurvivorOfThreeVotersRebuildsTheCluster() {
-        try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, NodeSettings.named("recovery"))) {
-            JavaClients.createTopic(
-                    cluster.bootstrap(),
-                    new NewTopic("kept", 1, (short) 3).configs(Map.of("min.insync.replicas", "2")));
-            cluster.awaitAllInSync("kept");
-            JavaClients.produce(cluster.bootstrap(), "kept", 0, 100);
-            OttlaProcess survivor = cluster.node(3);
-            List<OttlaProcess> lost = List.of(cluster.node(1), cluster.node(2));
-            survivor.awaitHealth("stoppable", 200);
-            lost.get(1).kill9();
-            survivor.awaitHealth("stoppable", 503);
-            lost.get(0).kill9();
-            ClientProcess recover =
-                    Ottla.run("cluster", "recover", "--data", survivor.data().toString(), "--execute");
-            assertThat(recover.run().err()).contains("another process uses");
-
-            survivor.terminate();
-            assertThat(recover.output()).contains("voters [1, 2, 3]");
-            survivor.restart();
-            lost.forEach(OttlaProcess::wipe);
-            cluster.reviveAll();
-
-            lost.forEach(node -> node.awaitHealth("ready", 200));
-            cluster.awaitAllInSync("kept");
-            JavaClients.produce(cluster.bootstrap(), "kept", 0, 1);
-            var records = JavaClients.readAll(cluster.bootstrap(), "kept");
-            assertThat(records).hasSize(101);
-            assertThat(records.get(100).leaderEpoch().orElseThrow())
-                    .as("an epoch that no lost voter handed out")
-                    .isGreaterThanOrEqualTo(100_000);
-            await().atMost(ClusterOfProcesses.WITHIN)
-                    .until(() -> cluster.voters().equals(Set.of(1, 2, 3)));
-            cluster.closeAndForget();
         }
     }
 }

@@ -33,6 +33,8 @@ enum Act {
     REPLACE_DISK(scripted(LossActs::replaceDisk)),
     REPLACE_MACHINE(scripted(LossActs::replaceMachine)),
     LOSE_JOURNAL(scripted(LossActs::loseJournal)),
+    RECOVER_JOURNAL(scripted(DisasterActs::recoverJournal), Need.RAISED_LEVEL),
+    RESTORE_BACKUP(scripted(DisasterActs::restoreBackup), Need.RAISED_LEVEL),
     MOUNT_LATE(scripted(VolumeActs::mountLate)),
     REPLACE_VOLUME(scripted(VolumeActs::replace)),
 
@@ -45,6 +47,7 @@ enum Act {
     SHRINK_AND_GROW(scripted(SizeActs::shrinkAndGrow), Need.EQUAL_NODES),
     GROW_AND_SHRINK(scripted(SizeActs::growAndShrink)),
     DECOMMISSION_BESIDE_FAULT(scripted(SizeActs::decommissionBesideFault)),
+    RETIRE_AS_IN_KAFKA(scripted(SizeActs::retireAsInKafka), Need.RAISED_LEVEL),
     LOSE_RACK(scripted(SizeActs::loseRack)),
 
     CUT_OFF(lasting(NetworkActs::cutOff), Need.NETWORK),

@@ -1,12 +1,21 @@
 package io.ottla.multinode.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.Ottla;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.TopicPartition;
 
 /** Acts that change the number of nodes, with {@code ottla cluster decommission}. Replicas and votes follow (safety rules R6, Q6). */
 final class SizeActs {
@@ -106,6 +115,55 @@ final class SizeActs {
         scene.start(rack);
         scene.awaitWhole(all);
         removeAdded(scene);
+    }
+
+    /** A further node gets a sole replica, and is retired by Kafka's steps: reassign, verify, stop, unregister. */
+    static void retireAsInKafka(Scene scene, int neighbour) {
+        int added = addBeside(scene, neighbour);
+        scene.awaitWhole(withAdded(scene));
+        SoleReplica sole = SoleReplica.on(scene, added);
+        try (Admin admin = JavaClients.admin(scene.node(neighbour).bootstrap())) {
+            assertThatThrownBy(
+                            () -> JavaClients.get(admin.unregisterBroker(added).all()))
+                    .hasMessageContaining("has the only copy of");
+            sole = sole.moveTo(neighbour);
+            scene.watch()
+                    .await(
+                            "node " + added + " is empty",
+                            () -> assertThat(moveAway(scene, admin, added)).isEmpty());
+            scene.stop(added);
+            scene.note("unregister " + added);
+            JavaClients.get(admin.unregisterBroker(added).all());
+        }
+        scene.cluster().dismissLast();
+        if (scene.stage().isEased()) {
+            LONGER_SILENCE.delete(scene);
+        }
+        sole.assertKept();
+    }
+
+    /** Reassigns the partitions that a node still has to the first nodes, and returns them. */
+    private static Set<TopicPartition> moveAway(Scene scene, Admin admin, int node) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> plan = new HashMap<>();
+        List<TopicPartition> held = scene.cluster().seenBy(node).partitionsOn(node);
+        Set<TopicPartition> moving = JavaClients.get(
+                        admin.listPartitionReassignments().reassignments())
+                .keySet();
+        for (TopicPartition partition :
+                held.stream().filter(one -> !moving.contains(one)).toList()) {
+            int copies = scene.cluster()
+                    .seenBy(node)
+                    .partitions()
+                    .get(partition)
+                    .assigned()
+                    .size();
+            plan.put(
+                    partition,
+                    Optional.of(new NewPartitionReassignment(scene.nodes()
+                            .subList(0, Math.min(copies, scene.nodes().size())))));
+        }
+        JavaClients.get(admin.alterPartitionReassignments(plan).all());
+        return Set.copyOf(held);
     }
 
     /** Starts a further node in the rack of this one, and returns its id. */

@@ -45,6 +45,9 @@ public interface PartContext {
     /** Whether the cluster's level allows this now. A part writes nothing that a node of that level cannot read. */
     boolean allows(Capability capability);
 
+    /** New schemas get ids above this one, because the cluster has gone back in time; 0 if it never has. */
+    int skippedSchemaIds();
+
     /** Whether this node has a role, such as {@code registry}. */
     boolean hasRole(String role);
 

@@ -56,7 +56,8 @@ public final class RegistryPart implements Part {
                     topic -> node.mirrors().generation(topic)
                             + node.topicId(topic)
                                     .map(Uuid::getLeastSignificantBits)
-                                    .orElse(0L));
+                                    .orElse(0L),
+                    node::skippedSchemaIds);
             node.system()
                     .scheduler()
                     .scheduleWithFixedDelay(

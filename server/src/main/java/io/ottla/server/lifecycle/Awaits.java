@@ -93,7 +93,7 @@ public final class Awaits {
     public static final class EndedFirst extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        EndedFirst() {
+        public EndedFirst() {
             super("the actor system ended before the node served");
         }
     }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
@@ -217,6 +218,11 @@ public final class NodeParts {
         @Override
         public boolean allows(Capability capability) {
             return broker.metadata().image().allows(capability);
+        }
+
+        @Override
+        public int skippedSchemaIds() {
+            return Recoveries.of(broker.metadata().image()).skippedSchemaIds();
         }
 
         @Override

@@ -46,6 +46,15 @@ public final class StrayLogs {
                 PartitionFolder.strayName(unclaimed.partition(), Instant.ofEpochMilli(nowMs)));
     }
 
+    /** The same for a log that the metadata has forgotten. It counts among the {@link #cutTails}, so the node warns of it. */
+    public void setAsideAsCut(FoundLog forgotten, long nowMs) {
+        String name = PartitionFolder.cutTailName(forgotten.partition(), Instant.ofEpochMilli(nowMs));
+        directory.takeOut(forgotten);
+        rename(forgotten.partition(), forgotten.path(), name);
+        context.cutTails().add(context.root().resolve(name));
+        forgetRemovedTails();
+    }
+
     /** Turns an unfinished copy into a stray log, because its source is not on this node. */
     public void setAside(FoundFuture unclaimed, long nowMs) {
         directory.futures().forget(unclaimed);

@@ -15,23 +15,27 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.RetentionCriteria;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.ottla.actors.controller.Controller;
-import io.ottla.actors.controller.state.AfterRecovery;
 import io.ottla.actors.controller.state.ControllerDecisions;
 import io.ottla.actors.controller.state.EventsAndReply;
 import io.ottla.actors.controller.state.ProducerIdRange;
 import io.ottla.actors.controller.state.feed.RecentEvents;
 import io.ottla.actors.journal.NewerJournalException;
+import io.ottla.actors.journal.QuorumJournal;
+import io.ottla.actors.journal.state.VoterAt;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.mirror.LinkSecrets;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -169,7 +173,7 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
         if (image.sequenceNr() == 0) {
             elected.addAll(decisions.begin());
         }
-        elected.addAll(AfterRecovery.events(image, term.epoch()));
+        elected.addAll(decisions.recovered(image, term.epoch(), voters(), Instant.now()));
         elected.addAll(ProducerIdRange.drawnIfMissing(image, new SecureRandom()));
         String transport = context.getSystem().settings().config().getString("akka.remote.artery.transport");
         List<MetadataEvent> secret = NodeSecret.atElection(image, transport.equals("tls-tcp"), new SecureRandom());
@@ -179,6 +183,13 @@ final class MetadataWriter extends EventSourcedBehavior<MetadataWriter.Command, 
             publish(after, elected);
             tellFree();
         });
+    }
+
+    private Set<Integer> voters() {
+        return QuorumJournal.get(context.getSystem().classicSystem()).knownVoters().stream()
+                .flatMap(known -> known.voters().stream())
+                .map(VoterAt::nodeId)
+                .collect(Collectors.toSet());
     }
 
     private Effect<MetadataEvent, MetadataImage> onDecide(MetadataImage image, Decide decide) {

@@ -3,30 +3,43 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.journal.state.WriterId;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.limits.Capability;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the first controller writes after a quorum recovery. The lost voters may have handed out leader epochs and producer ids
- * that the logs hold and the recovered metadata does not. Both skip ahead, so that none is used twice.
+ * What a cluster writes when it has gone back in time (safety rule D1). The lost part of its journal may have handed out producer ids,
+ * leader epochs and schema ids that logs and clients still hold. All of them skip ahead, so that none is used twice.
  */
 public final class AfterRecovery {
-    /** How many producer ids are skipped. */
+
+    /** How many producer ids are skipped at least. */
     public static final long PRODUCER_IDS = 1_000_000_000;
 
+    private static final long PRODUCER_IDS_A_SECOND = 10_000;
     private static final int LEADER_EPOCHS = 100_000;
 
     private AfterRecovery() {}
 
-    /** The events for a controller that takes over in this journal epoch; none after an ordinary takeover. */
-    public static List<MetadataEvent> events(MetadataImage image, long epoch) {
-        if (epoch - image.controllerEpoch() < WriterId.RECOVERY_STEP) {
-            return List.of();
+    /** Whether a controller that takes over in this journal epoch is the first after {@code ottla cluster recover}. */
+    static boolean begins(MetadataImage image, long epoch) {
+        return epoch - image.controllerEpoch() >= WriterId.RECOVERY_STEP;
+    }
+
+    /** The events that skip all three kinds. The registry follows {@link Recoveries#skippedSchemaIds}. */
+    static List<MetadataEvent> skips(MetadataImage image, Instant now) {
+        Recoveries before = Recoveries.of(image);
+        Recoveries after = before.and(now);
+        int seconds = after.seconds() - before.seconds();
+        List<MetadataEvent> events = new ArrayList<>(after.stored());
+        events.add(new MetadataEvent.ProducerIdsAllocated(
+                image.nextProducerId() + PRODUCER_IDS + seconds * PRODUCER_IDS_A_SECOND));
+        if (image.allows(Capability.SKIPPED_EPOCHS)) {
+            events.add(new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS + seconds));
         }
-        MetadataEvent producerIds = skipProducerIds(image);
-        return image.allows(Capability.SKIPPED_EPOCHS)
-                ? List.of(producerIds, new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS))
-                : List.of(producerIds);
+        return events;
     }
 
     /** Skips the ids that a lost part of the journal may have handed out. A log would take their new owners' batches for duplicates. */

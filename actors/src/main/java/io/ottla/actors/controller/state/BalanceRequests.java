@@ -5,6 +5,7 @@ import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.DirectoryName;
+import io.ottla.actors.controller.state.balance.VacatedBrokers;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.PartitionSweep;
 import io.ottla.actors.controller.state.placement.BrokerLoads;
@@ -25,6 +26,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 /** Decides what an operator asks of the balancer, through the resource {@link BalanceRun#PLACE}. */
@@ -64,7 +66,12 @@ final class BalanceRequests {
         }
         BalanceRun run = BalanceRun.of(image);
         return switch (order) {
-            case EXECUTE -> new BalanceRun(true, run.started(), run.draining(), image.sequenceNr()).storedIn(image);
+            case EXECUTE ->
+                Stream.of(
+                                new BalanceRun(true, run.started(), run.draining(), image.sequenceNr()).storedIn(image),
+                                VacatedBrokers.clear(image))
+                        .flatMap(List::stream)
+                        .toList();
             case CANCEL -> new BalanceRun(false, Set.of(), Set.of(), run.orderedAt()).storedIn(image);
             case DRAIN -> drain(image, run, directory(image, argument));
             case UNCORDON -> uncordon(image, directory(image, argument));

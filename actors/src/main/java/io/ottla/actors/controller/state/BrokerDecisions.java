@@ -14,6 +14,7 @@ import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.protocol.Errors;
@@ -104,6 +105,19 @@ public final class BrokerDecisions {
                 : List.of();
     }
 
+    /** Fences the chosen nodes together, so that each of their in-sync replicas stays eligible where no other is left. */
+    List<MetadataEvent> fence(MetadataImage image, IntPredicate chosen) {
+        List<Integer> ids = image.nodes().keySet().stream()
+                .filter(id -> chosen.test(id) && image.liveNode(id).isPresent())
+                .sorted()
+                .toList();
+        List<MetadataEvent> events = new ArrayList<>();
+        ids.forEach(id -> events.add(new MetadataEvent.BrokerFenced(id)));
+        events.addAll(sweep(MetadataReplay.replay(image, events))
+                .every(partition -> ids.stream().anyMatch(id -> counts(partition, id)), draft -> draft));
+        return events;
+    }
+
     /**
      * Begins a controlled shutdown. Other replicas take over the broker's leaderships where they can, and the broker leaves each ISR that
      * has other members. A repeated request tries again for the partitions that the broker still leads.
@@ -131,7 +145,7 @@ public final class BrokerDecisions {
 
     /**
      * Forgets a broker. A process of it that still runs registers again; its replicas stay assigned until they are healed,
-     * drained or reassigned.
+     * drained or reassigned. A broker with the only copy of a partition is refused, because its machine would go next.
      */
     public Decision<Changed> unregister(MetadataImage image, int id) {
         if (image.node(id).isEmpty()) {
@@ -140,6 +154,13 @@ public final class BrokerDecisions {
                     new Changed(
                             Errors.BROKER_ID_NOT_REGISTERED, "Broker ID " + id + " is not currently registered", 0));
         }
+        List<String> lastCopies = lastCopies(image, id);
+        if (!lastCopies.isEmpty()) {
+            String why = "Broker " + id + " has the only copy of " + lastCopies.get(0)
+                    + (lastCopies.size() > 1 ? " and of " + (lastCopies.size() - 1) + " more" : "")
+                    + ". Move these partitions while it runs, or delete their topics.";
+            return new Decision<>(List.of(), new Changed(Errors.INVALID_REQUEST, why, 0));
+        }
         return new Decision<>(
                 with(
                         image,
@@ -147,6 +168,20 @@ public final class BrokerDecisions {
                         partition -> counts(partition, id),
                         draft -> draft),
                 new Changed(Errors.NONE, "", 0));
+    }
+
+    /** The partitions of which only this broker has a whole copy. */
+    private static List<String> lastCopies(MetadataImage image, int id) {
+        return image.topics().all().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.replicas().contains(id)
+                                && partition.replicas().stream()
+                                        .allMatch(other -> other == id
+                                                || (partition.addingReplicas().contains(other)
+                                                        && !counts(partition, other))))
+                        .map(partition -> topic.name() + "-" + partition.partition()))
+                .sorted()
+                .toList();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.balance.BalanceRun;
 import io.ottla.actors.controller.state.balance.KnownVotes;
+import io.ottla.actors.controller.state.balance.VacatedBrokers;
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
 import io.ottla.actors.controller.state.partition.StallBook;
@@ -17,10 +18,12 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.NodeSecret;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -98,6 +101,19 @@ public final class ControllerDecisions {
     /** What the first controller of a new cluster writes. */
     public List<MetadataEvent> begin() {
         return ClusterLevel.begin(firstNodes);
+    }
+
+    /**
+     * What the first controller after a recovery writes; nothing after an ordinary takeover. All nodes but the voters count as lost until
+     * they answer. If they were fenced later, a restarted survivor would leave its partitions to them.
+     */
+    public List<MetadataEvent> recovered(MetadataImage image, long epoch, Set<Integer> voters, Instant now) {
+        if (!AfterRecovery.begins(image, epoch)) {
+            return List.of();
+        }
+        List<MetadataEvent> events = new ArrayList<>(AfterRecovery.skips(image, now));
+        events.addAll(brokers.fence(MetadataReplay.replay(image, events), id -> !voters.contains(id)));
+        return events;
     }
 
     /** The brokers that give their leaderships away, each with the reason, as of the last {@link KnownStalls}. */
@@ -277,6 +293,7 @@ public final class ControllerDecisions {
         events.addAll(logs.tend(MetadataReplay.replay(image, events), tend));
         events.addAll(upkeep.tend(MetadataReplay.replay(image, events), tend.nowMs()));
         events.addAll(SecretDecisions.advance(image));
+        events.addAll(VacatedBrokers.tend(image));
         events.addAll(moveThrottle.lift(image, tend.nowMs()));
         return events;
     }

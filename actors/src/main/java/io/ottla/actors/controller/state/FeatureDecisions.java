@@ -26,7 +26,10 @@ final class FeatureDecisions {
         try {
             for (FeatureUpdate update : updates) {
                 Feature feature = Feature.find(update.name())
-                        .orElseThrow(() -> refusal(update, "The controller does not support this feature."));
+                        .orElseThrow(
+                                () -> refusal(
+                                        update,
+                                        "The controller does not support this feature. To finish an upgrade of Ottla, run 'ottla cluster level --raise'."));
                 check(update, feature, feature.level(image));
                 if (update.level() == feature.level(image)) {
                     continue;

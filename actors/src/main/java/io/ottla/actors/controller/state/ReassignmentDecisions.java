@@ -3,6 +3,7 @@ package io.ottla.actors.controller.state;
 import io.ottla.actors.controller.Controller.PartitionName;
 import io.ottla.actors.controller.Controller.PartitionResult;
 import io.ottla.actors.controller.Controller.Reassignment;
+import io.ottla.actors.controller.state.balance.VacatedBrokers;
 import io.ottla.actors.controller.state.partition.BrokerStates;
 import io.ottla.actors.controller.state.partition.Moves;
 import io.ottla.actors.controller.state.partition.PartitionDraft;
@@ -75,9 +76,14 @@ final class ReassignmentDecisions {
             // Zero also means the topic's factor, and tells a later cancel that this move did not change it.
             draft.meantToHave(0);
         }
-        return target.size() == copies
-                ? events(draft)
-                : withFactor(image, topic, partition, target.size(), events(draft.meantToHave(target.size())));
+        List<MetadataEvent> events = new ArrayList<>(
+                target.size() == copies
+                        ? events(draft)
+                        : withFactor(image, topic, partition, target.size(), events(draft.meantToHave(target.size()))));
+        events.addAll(VacatedBrokers.add(
+                image,
+                partition.replicas().stream().filter(id -> !target.contains(id)).toList()));
+        return events;
     }
 
     private static List<MetadataEvent> events(PartitionDraft draft) {

@@ -25,6 +25,11 @@ public record KnownVoters(long epoch, long index, List<VoterAt> voters) {
         return epoch != other.epoch ? epoch > other.epoch : index > other.index;
     }
 
+    /** How many recoveries came before they were named. */
+    public long recoveries() {
+        return WriterId.recoveriesBefore(epoch);
+    }
+
     /** The newer of two sets; one that names nobody tells nothing. */
     public KnownVoters orNewer(KnownVoters other) {
         boolean tellsMore = voters.isEmpty() || other.isNewerThan(this);

@@ -96,6 +96,14 @@ public final class VoterState {
         return heardOf.orNewer(log.voters());
     }
 
+    /** Whether these voters were named after a recovery that its entries took no part in (safety rule D1). */
+    public boolean isOutdatedBy(KnownVoters voters) {
+        return log.lastIndex() > 0
+                && voters.recoveries() > WriterId.recoveriesBefore(promised.epoch())
+                && voters.voters().stream()
+                        .noneMatch(voter -> voter.directoryId().equals(directoryId));
+    }
+
     /** What its disk shall hold. */
     public StoredJournal stored() {
         return new StoredJournal(directoryId, promised, base, log.all(), commitIndex);
@@ -171,8 +179,8 @@ public final class VoterState {
 
     private void requireAboveCommit(long index, VoterRequest.Append append) {
         if (index <= commitIndex) {
-            throw new IllegalStateException("writer " + append.writer() + " contradicts entry " + index + " of epoch "
-                    + log.epochAt(index) + ", which is committed up to " + commitIndex);
+            throw new ContradictedJournalException("writer " + append.writer() + " contradicts entry " + index
+                    + " of epoch " + log.epochAt(index) + ", which is committed up to " + commitIndex);
         }
     }
 

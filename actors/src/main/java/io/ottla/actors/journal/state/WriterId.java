@@ -16,6 +16,11 @@ public record WriterId(long epoch, UUID id) {
     /** A quorum recovery skips this many epochs: far more than the lost voters can have used without the survivor. */
     public static final long RECOVERY_STEP = 1_000_000;
 
+    /** How many recoveries came before this epoch. */
+    static long recoveriesBefore(long epoch) {
+        return epoch / RECOVERY_STEP;
+    }
+
     /** Whether its epoch is higher. */
     public boolean isAbove(WriterId other) {
         return epoch > other.epoch;

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,46 @@ class BalancerTest {
                 .filteredOn(id ->
                         id.topic().equals("small") && cluster.partition(id).leader() == 4)
                 .hasSizeBetween(23, 27);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 30})
+    void aBrokerThatAnOperatorEmptiesInBatchesStaysEmptyUntilThePlanIsRun(int batch) {
+        cluster.join(1, 2, 3);
+        cluster.create("logs", 90, 1, 1_000);
+        cluster.runUntilQuiet();
+
+        for (int moved = 0; cluster.replicas().get(3) > 0; ) {
+            TopicIdPartition next = cluster.sizes.keySet().stream()
+                    .filter(id -> cluster.partition(id).replicas().equals(List.of(3)))
+                    .findFirst()
+                    .orElseThrow();
+            cluster.reassign(next, List.of(1 + moved % 2));
+            cluster.run(++moved % batch == 0 ? 120 : 3);
+        }
+        cluster.changeController();
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.copies()).noneMatch(move -> move.to() == 3);
+        assertThat(cluster.round().unmet().toString()).contains("an operator has moved replicas away from broker 3");
+
+        cluster.order(BalanceOrder.EXECUTE, "");
+        cluster.runUntilQuiet();
+        assertThat(cluster.replicas().values()).containsOnly(30);
+    }
+
+    @Test
+    void anOperatorsSingleMoveDoesNotKeepLaterReplicasFromItsBroker() {
+        cluster.join(1, 2, 3);
+        cluster.create("logs", 90, 1, 1_000);
+        TopicIdPartition one = cluster.sizes.keySet().stream()
+                .filter(id -> cluster.partition(id).leader() == 3)
+                .findFirst()
+                .orElseThrow();
+        cluster.reassign(one, List.of(1));
+        cluster.runUntilQuiet();
+
+        assertThat(cluster.image.config(BalanceRun.PLACE)).doesNotContainKey("vacated");
     }
 
     @Test

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** {@code ottla cluster recover}. */
 @Command(
         name = "recover",
-        description = "Make a stopped node the only voter, after most voters lost their disks for good.")
+        description = "Make a stopped node the only voter, after most voters are lost or a backup was put back.")
 final class ClusterRecoverCommand implements Callable<Integer> {
     private final Console console;
 
@@ -34,7 +34,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         console.err()
                 .println(
                         execute
-                                ? "This node is now the only voter. Start it. Move DATA/quorum of the lost voters away before you start them; keep their log directories."
+                                ? "This node is now the only voter. Run this command on no other node. Start this node first, and the others once it is ready."
                                 : "Nothing was changed. Stop all nodes, then add --execute; changes that only the lost voters had are lost.");
         return 0;
     }

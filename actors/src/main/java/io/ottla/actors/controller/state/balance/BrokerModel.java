@@ -25,6 +25,9 @@ final class BrokerModel {
     /** Whether the broker is unfenced, not in controlled shutdown and not decommissioned. */
     boolean active;
 
+    /** Whether it is one of the {@link VacatedBrokers}. */
+    boolean vacated;
+
     boolean reported;
 
     /** Whether its version sends no reports. */
@@ -78,6 +81,6 @@ final class BrokerModel {
     /** The size in bytes of the largest replica that balancing may move here; negative if the broker takes none. */
     long room() {
         DirectoryModel best = emptiest();
-        return usable && best != null ? best.room() : -1;
+        return usable && !vacated && best != null ? best.room() : -1;
     }
 }

@@ -25,6 +25,10 @@ public final class Cancels {
         if (target == null || DrainedBrokers.of(cluster.image).contains(move.to())) {
             return Optional.of("its target leaves the cluster");
         }
+        if (!move.isWithinBroker()
+                && cluster.broker(move.to()).filter(broker -> broker.vacated).isPresent()) {
+            return Optional.of("an operator moves replicas away from its target");
+        }
         if (target.fenced()) {
             long patienceMs = Math.min(MAX_ABSENCE_MS, cluster.settings.settleMs());
             return settling.unchangedForMs(move.to(), nowMs) >= patienceMs

@@ -67,6 +67,7 @@ final class ClusterModel {
 
     private void addBrokers(Map<Integer, LoadReport> reports, Silences silences) {
         Set<Integer> drained = DrainedBrokers.of(image);
+        Set<Integer> vacated = VacatedBrokers.of(image);
         Set<DirectoryName> draining = BalanceRun.of(image).draining();
         Map<String, Integer> racks = new HashMap<>();
         Optional<String> assumed = Racks.assumed(image.brokers().values().stream()
@@ -84,6 +85,7 @@ final class ClusterModel {
             BrokerModel broker = new BrokerModel(one.id(), index, rack, usable && report != null);
             broker.lacksRack = one.rack().isEmpty() && assumed.isPresent();
             broker.active = usable;
+            broker.vacated = vacated.contains(one.id());
             broker.reported = report != null;
             broker.older = report == null && silences.older().contains(one.id());
             broker.silentForLong = silences.overdue().contains(one.id());

@@ -57,7 +57,8 @@ final class HealingSites {
         double bestCost = 0;
         for (BrokerModel site : sites) {
             // A broker without a rack may really be in a used rack, so it ranks behind one in an unused rack.
-            int rank = racks.get(site.rack) ? 2 : (site.lacksRack ? 1 : 0);
+            // A vacated broker is the last resort.
+            int rank = (site.vacated ? 3 : 0) + (racks.get(site.rack) ? 2 : (site.lacksRack ? 1 : 0));
             // How much the replica would raise the sum of squares of the brokers' replica counts and weights. Weights
             // are measured in average replicas.
             double cost = site.replicas + site.weight / meanWeight * (partition.weight() / meanWeight);

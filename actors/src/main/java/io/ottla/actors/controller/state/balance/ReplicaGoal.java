@@ -92,6 +92,10 @@ final class ReplicaGoal {
 
     private String obstacle() {
         BrokerModel lowest = spread.lowest();
+        if (lowest.vacated) {
+            return "an operator has moved replicas away from broker " + lowest.id
+                    + ", so it gets none until 'ottla cluster balance --execute'";
+        }
         if (lowest.room() < 0) {
             return "the log directories of broker " + lowest.id + " are cordoned, failed or above "
                     + plan.cluster.settings.lowPercent() + " % of their disks";

@@ -1,0 +1,58 @@
+package io.ottla.actors.metadata;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How often the cluster has gone back in time, and when it did so last (safety rule D1). What it skips grows with that time. So a second
+ * restore of one backup skips what the first has given out, although it knows nothing of it.
+ *
+ * <p>Both numbers are settings of a reserved topic name, which every release can replay.
+ *
+ * @param seconds the time of the last one, from the start of 2026; it never falls
+ */
+public record Recoveries(int count, int seconds) {
+
+    private static final ConfigResource PLACE = ConfigResource.topic("/recoveries");
+    private static final String COUNT = "count";
+    private static final String SECONDS = "seconds";
+    private static final Instant COUNTED_FROM = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** A wrong clock must not use up epochs and schema ids. */
+    private static final int MAX_SECONDS = 1_000_000_000;
+
+    private static final long SCHEMA_IDS_EACH = 1_000_000;
+
+    /** Those that this image stores. */
+    public static Recoveries of(MetadataImage image) {
+        Map<String, String> stored = image.config(PLACE);
+        return new Recoveries(
+                Integer.parseInt(stored.getOrDefault(COUNT, "0")), Integer.parseInt(stored.getOrDefault(SECONDS, "0")));
+    }
+
+    /** These and one more. */
+    public Recoveries and(Instant now) {
+        long byClock = Math.min(MAX_SECONDS, Duration.between(COUNTED_FROM, now).toSeconds());
+        return new Recoveries(count + 1, (int) Math.max(seconds, byClock));
+    }
+
+    /** The events that store these. */
+    public List<MetadataEvent> stored() {
+        return List.of(
+                new MetadataEvent.ConfigChanged(PLACE, COUNT, Optional.of(String.valueOf(count))),
+                new MetadataEvent.ConfigChanged(PLACE, SECONDS, Optional.of(String.valueOf(seconds))));
+    }
+
+    /** Whether the last one came after this time. */
+    public boolean happenedSince(Instant time) {
+        return count > 0 && COUNTED_FROM.plusSeconds(seconds).isAfter(time);
+    }
+
+    /** New schemas get ids above this one; 0 for a cluster that has never gone back. */
+    public int skippedSchemaIds() {
+        return (int) Math.min(Integer.MAX_VALUE, seconds + count * SCHEMA_IDS_EACH);
+    }
+}

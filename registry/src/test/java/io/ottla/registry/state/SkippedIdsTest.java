@@ -1,0 +1,41 @@
+package io.ottla.registry.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ottla.schemas.SchemaType;
+import org.junit.jupiter.api.Test;
+
+/** Safety rule D1. */
+class SkippedIdsTest {
+    private static final int SKIPPED = 33_000_000;
+
+    private final Model model = new Model();
+
+    @Test
+    void newSchemasOfEveryContextGoOnAboveTheSkippedIdsAndOldOnesKeepTheirs() {
+        model.register("orders", Model.record("a"));
+
+        assertThat(register("orders", "a", SKIPPED)).isEqualTo(1);
+        assertThat(model.log).as("a schema that exists writes nothing").hasSize(1);
+        assertThat(register("users", "b", SKIPPED)).isEqualTo(SKIPPED + 1);
+        assertThat(register("items", "c", SKIPPED)).isEqualTo(SKIPPED + 2);
+        assertThat(register(":.new:items", "d", SKIPPED)).isEqualTo(SKIPPED + 1);
+        assertThat(register("later", "e", SKIPPED + 1_000_000)).isEqualTo(SKIPPED + 1_000_001);
+    }
+
+    @Test
+    void importedIdsAboveThemAreSkippedToo() {
+        model.mode("orders", "IMPORT", true);
+        model.importSchema("orders", Model.record("a"), 100_000_000, 1);
+
+        assertThat(register("users", "b", SKIPPED)).isEqualTo(100_000_000 + SKIPPED + 1);
+        assertThat(register("items", "c", SKIPPED)).isEqualTo(100_000_000 + SKIPPED + 2);
+    }
+
+    private int register(String subject, String field, int skipped) {
+        Registration.Request request = Model.request(subject, SchemaContent.of(SchemaType.AVRO, Model.record(field)));
+        return model.apply(
+                        SkippedIds.decide(model.image, skipped, image -> model.registration.register(image, request)))
+                .id();
+    }
+}
