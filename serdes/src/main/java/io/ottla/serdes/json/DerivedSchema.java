@@ -287,7 +287,9 @@ final class DerivedSchema {
             if (writer instanceof AnyGetterWriter || writer instanceof UnwrappingBeanPropertyWriter) {
                 isOpen = true;
             } else {
-                boolean isCustom = CUSTOM.stream().anyMatch(custom -> writer.getAnnotation(custom) != null);
+                boolean isCustom = CUSTOM.stream()
+                        .map(writer::getAnnotation)
+                        .anyMatch(custom -> custom != null && !keepsText(custom, writer.getType()));
                 // The name of a value's type may stand beside it.
                 isOpen |= writer instanceof BeanPropertyWriter plain
                         && plain.getTypeSerializer() != null
@@ -313,5 +315,12 @@ final class DerivedSchema {
 
     private static Class<?> boxed(JavaType type) {
         return type.isPrimitive() ? ClassUtil.wrapperType(type.getRawClass()) : type.getRawClass();
+    }
+
+    /** A date with a pattern is still a string. */
+    private static boolean keepsText(Annotation custom, JavaType type) {
+        return custom instanceof JsonFormat format
+                && (format.shape() == JsonFormat.Shape.ANY || format.shape() == JsonFormat.Shape.STRING)
+                && SCALARS.getOrDefault("string", List.of()).contains(type.getRawClass());
     }
 }

@@ -94,6 +94,10 @@ class DerivedSchemaTest {
 
     record More(@JsonAnyGetter Map<String, Object> more) {}
 
+    record Dated(
+            @JsonFormat(pattern = "yyyy") LocalDateTime local,
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Date date) {}
+
     record Name(@JsonValue String text) {}
 
     record Chain(Chain next, double weight) {}
@@ -169,6 +173,7 @@ class DerivedSchemaTest {
                 new Floats(1, new double[] {Double.NaN}, null),
                 new Floats(1, null, new float[] {Float.NaN}),
                 new Paid(1),
+                new Dated(LocalDateTime.of(2026, 1, 2, 3, 4), new Date(0)),
                 new Wrapped(1),
                 new Events(List.of(new Paid(1)), new Order(1, "a")),
                 new Book(),

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small schemas that ask for endless samples and checks (safety rule X1). */
 @Tag("system")
@@ -55,6 +56,19 @@ class ExpandingSchemasTest {
         String sample = JsonData.text(codec(type, schema).sample());
 
         assertThat(sample).startsWith("{\"f0\":{\"f0\":").hasSizeLessThan(2 << 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'type':'array','minItems':1e9,'uniqueItems':true,'items':{'type':'array','minItems':1e9,'items':{'type':'integer'}}}",
+                "{'type':'object','required':['a','b'],'additionalProperties':{'$ref':'#'}}",
+                "{'anyOf':[{'$ref':'#'},{'$ref':'#'}],'allOf':[{'$ref':'#'},{'$ref':'#'}]}",
+                "{'type':'string','pattern':'(((a{9999}){9999}){9999})','minLength':1e99}",
+                "{'type':'number','minimum':1e999999999,'multipleOf':1e-999999999}"
+            })
+    void aSampleEndsAlsoIfNoValueIsFound(String schema) {
+        assertThat(JsonData.text(codec(SchemaType.JSON, schema).sample())).hasSizeBetween(1, 2 << 20);
     }
 
     static Stream<Arguments> endlessChecks() {

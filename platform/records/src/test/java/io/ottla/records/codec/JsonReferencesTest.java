@@ -49,6 +49,7 @@ class JsonReferencesTest {
                 "{'type':'string','pattern':'^[A-Z]{3}-\\\\d+(\\\\.x|y)$','minLength':9}",
                 "{'type':'number','exclusiveMinimum':0.1,'exclusiveMaximum':0.2}",
                 "{'type':'integer','maximum':-5,'multipleOf':7}",
+                "{'type':'array','allOf':[{'contains':{'const':1}},{'contains':{'const':2}}]}",
                 "{'type':'array','minItems':3,'uniqueItems':true,'items':{'type':'string'},'contains':{'const':'z'}}",
                 "{'type':'object','minProperties':1,'patternProperties':{'^x-':{'type':'null'}},'additionalProperties':false}",
                 "{'type':'object','properties':{'a':{},'b':{}},'oneOf':[{'required':['a']},{'required':['b']}]}",

@@ -44,9 +44,8 @@ final class Comparison {
         return progress.anyBranch(reader.get(choice), branch -> accepts(reader.with(branch), writer));
     }
 
-    /** Counts a step at this depth; false if there have been too many. */
-    boolean spend(int depth) {
-        return progress.spend(1, depth);
+    ComparisonProgress progress() {
+        return progress;
     }
 
     boolean areSame(SchemaView reader, SchemaView writer) {
@@ -95,7 +94,7 @@ final class Comparison {
             }
         }
         int before = problems.size();
-        compareOwnKeywords(Unevaluated.forReading(reader), Unevaluated.forWriting(writer), path);
+        compareOwnKeywords(Unevaluated.forReading(reader), progress.spelledOut(writer), path);
         withdrawIfAPartFits(before, () -> reader.with(reader.without(Alternatives.TAKEN_APART)), writer);
         Unevaluated.compare(this, reader, writer, path);
     }

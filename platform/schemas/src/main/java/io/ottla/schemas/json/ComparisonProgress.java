@@ -20,14 +20,17 @@ import java.util.function.Predicate;
 final class ComparisonProgress {
     private static final int STEPS_LIMIT = 50_000;
     private static final int LOOKS_LIMIT = 1_000_000;
+    private static final int GLANCES_OF_STEP = 20;
     private static final int DEPTH_LIMIT = 400;
 
     private final Set<Pair> underWay = new HashSet<>();
     private final IdentityHashMap<JsonNode, SchemaView> targets = new IdentityHashMap<>();
+    private final IdentityHashMap<SchemaView, SchemaView> spelledOut = new IdentityHashMap<>();
     private final IdentityHashMap<JsonNode, Integer> lastBranches = new IdentityHashMap<>();
     private final Set<Pair> same = new HashSet<>();
     private int steps;
     private int looks;
+    private long glances;
     private boolean tooDeep;
 
     private record Pair(Identity reader, Identity writer) {
@@ -46,6 +49,19 @@ final class ComparisonProgress {
         tooDeep |= depth >= DEPTH_LIMIT;
         steps = (int) Math.min(STEPS_LIMIT + 1, (long) steps + cost);
         return !isExhausted();
+    }
+
+    /** Counts work of which many pieces make a step; false if there has been too much. */
+    boolean glance(int pieces) {
+        glances += pieces;
+        int cost = (int) (glances / GLANCES_OF_STEP);
+        glances %= GLANCES_OF_STEP;
+        return spend(cost, 0);
+    }
+
+    /** {@link Unevaluated#forWriting}, once for each schema. */
+    SchemaView spelledOut(SchemaView writer) {
+        return spelledOut.computeIfAbsent(writer, unused -> Unevaluated.forWriting(writer, this));
     }
 
     void leave(SchemaView reader, SchemaView writer) {

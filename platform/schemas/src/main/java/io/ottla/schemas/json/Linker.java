@@ -31,8 +31,10 @@ final class Linker {
     /** What a reference that leads nowhere begins with. It fails only for the values that reach it. */
     static final String MISSING = "missing:";
 
-    private static final List<String> REMARKS =
-            List.of("default", "examples", "connect.type", "contentEncoding", "contentMediaType");
+    /** What else the readers use, with the first draft that has it. A validator warns of a keyword that it does not know. */
+    private static final Map<String, Integer> REMARKS =
+            Map.of("default", 4, "connect.type", 4, "examples", 6, "contentEncoding", 7, "contentMediaType", 7);
+
     private static final Pattern KNOWN_META_SCHEMA = Pattern.compile(
             "https?://json-schema\\.org/(draft-0[467]/schema|draft/(2019-09|2020-12)/(schema|meta/[a-z-]+))(#[\\w/$]*)?");
     private static final int MAX_DYNAMIC_COPIES = 100_000;
@@ -103,7 +105,8 @@ final class Linker {
         // Until draft 7, nothing counts beside a $ref.
         boolean alone = home.draft <= 7 && schema.path("$ref").isTextual();
         schema.forEachEntry((name, value) -> {
-            if (REMARKS.contains(name) || (!alone && Keywords.applies(name, value, home.draft))) {
+            if ((REMARKS.containsKey(name) && REMARKS.get(name) <= home.draft)
+                    || (!alone && Keywords.applies(name, value, home.draft))) {
                 copy.set(name, Keywords.mapped(name, value, "", (inner, at) -> copy(inner, scope)));
             }
         });

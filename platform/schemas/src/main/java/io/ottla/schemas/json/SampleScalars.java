@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Proposes numbers and strings for the {@link Sampler}. A variant above 0 asks for values beyond so many others. */
 final class SampleScalars {
+    static final int MAX_PATTERN = 1_000;
+
     private static final int MAX_LENGTH = 10_000;
     private static final int MAX_DIGITS = 400;
     private static final Map<String, String> BY_FORMAT = Map.of(
@@ -77,7 +79,7 @@ final class SampleScalars {
                 .orElse(BigDecimal.ZERO);
         BigDecimal first = start.divide(step, 0, RoundingMode.FLOOR).multiply(step);
         return Stream.concat(
-                        IntStream.rangeClosed(0, variant + 10)
+                        IntStream.rangeClosed(variant, variant + 10)
                                 .mapToObj(count -> Stream.of(count, -count - 1))
                                 .flatMap(both -> both)
                                 .map(count -> first.add(step.multiply(BigDecimal.valueOf(count)))),
@@ -119,7 +121,7 @@ final class SampleScalars {
         StringBuilder text = new StringBuilder();
         // For each open group: where its text begins, where its first choice ends, and whether it only looks around.
         Deque<int[]> groups = new ArrayDeque<>(List.of(new int[] {0, -1, 0}));
-        Matcher token = TOKEN.matcher(pattern.substring(0, Math.min(pattern.length(), 1_000)));
+        Matcher token = TOKEN.matcher(pattern.substring(0, Math.min(pattern.length(), MAX_PATTERN)));
         while (token.find() && text.length() < MAX_LENGTH) {
             String atom = token.group("atom");
             if (atom == null) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.schemas.JsonText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -27,6 +28,10 @@ final class Sampler {
     private static final int MAX_CHARS = 1 << 20;
     private static final int FIELD_CHARS = 64;
     private static final int MAX_CHECKS = 5_000;
+
+    /** A validator may compile the whole schema for each check, so a large one gets fewer. */
+    private static final int MAX_COMPILED_NODES = 2_000_000;
+
     private static final int MAX_PARTS = 200;
     private static final int MAX_DEPTH = 40;
 
@@ -42,28 +47,35 @@ final class Sampler {
     private final JsonNode linked;
     private final BiPredicate<JsonNode, JsonNode> validator;
     private final int fullDepth;
-    private final boolean checksParts;
+
+    /** 0 if the first proposal for each part is taken. */
+    private final int maxChecks;
+
+    /** The size of the sample so far, and of the keywords that were read for it. */
     private long chars;
+
     private int checks;
 
-    private Sampler(JsonNode linked, BiPredicate<JsonNode, JsonNode> validator, int fullDepth, boolean checksParts) {
+    private Sampler(JsonNode linked, BiPredicate<JsonNode, JsonNode> validator, int fullDepth, int maxChecks) {
         this.linked = linked;
         this.validator = validator;
         this.fullDepth = fullDepth;
-        this.checksParts = checksParts;
+        this.maxChecks = maxChecks;
     }
 
-    /** Mostly the first proposal fits. Otherwise each part is judged, and then fewer optional properties are tried. */
+    /** Mostly the first proposal fits. Otherwise each part is judged, in ever fuller samples, until the validator gives up. */
     static JsonNode sample(JsonNode linked, BiPredicate<JsonNode, JsonNode> validator) {
         List<SchemaView> root = List.of(SchemaView.root(linked));
-        JsonNode first = new Sampler(linked, validator, FULL_DEPTH, false)
+        JsonNode first = new Sampler(linked, validator, FULL_DEPTH, 0)
                 .value(root, 0, Set.of())
                 .orElse(NullNode.instance);
+        int maxChecks = Math.min(MAX_CHECKS, 1 + MAX_COMPILED_NODES / size(linked, new HashSet<>()));
         return validator.test(linked, first)
                 ? first
-                : Stream.of(FULL_DEPTH, 0, -1)
-                        .flatMap(depth -> new Sampler(linked, validator, depth, true).value(root, 0, Set.of()).stream())
-                        .findFirst()
+                : Stream.of(-1, 0, FULL_DEPTH)
+                        .flatMap(depth ->
+                                new Sampler(linked, validator, depth, maxChecks).value(root, 0, Set.of()).stream())
+                        .reduce((smaller, fuller) -> fuller)
                         .orElse(first);
     }
 
@@ -94,7 +106,11 @@ final class Sampler {
         int rest = way;
         for (int next = 0; next < parts.size() && parts.size() < MAX_PARTS; next++) {
             SchemaView part = parts.get(next);
-            chars++;
+            chars += 1
+                    + part.node().valueStream().mapToInt(JsonNode::size).sum() / 4
+                    + Math.min(
+                            SampleScalars.MAX_PATTERN,
+                            part.get("pattern").asText().length());
             if (part.has("$ref")) {
                 parts.add(
                         part.get("$ref").asText().startsWith(Linker.MISSING)
@@ -195,10 +211,17 @@ final class Sampler {
         long missing = required.size();
         for (String name : names) {
             boolean needed = required.contains(name);
+            if (!hasRoom()) {
+                return Optional.empty();
+            }
             if (needed
                     || (full && declared.contains(name) && chars < MAX_CHARS / 2)
                     || object.size() + missing < least) {
-                chars += FIELD_CHARS + name.length();
+                chars += FIELD_CHARS
+                        + name.length()
+                        + all(parts, "patternProperties")
+                                .mapToInt(JsonNode::size)
+                                .sum();
                 missing -= needed ? 1 : 0;
                 Optional<JsonNode> value = value(
                         parts.stream()
@@ -217,11 +240,15 @@ final class Sampler {
     }
 
     private Optional<JsonNode> array(List<SchemaView> parts, int depth, int more) {
-        int contained = all(parts, "contains").findAny().isPresent()
-                ? Math.max(1, SampleScalars.least(parts, "minContains"))
-                : 0;
+        List<SchemaView> contained = parts.stream()
+                .filter(part -> part.has("contains"))
+                .flatMap(part -> Collections.nCopies(
+                        Math.max(1, SampleScalars.least(List.of(part), "minContains")), part.child("contains"))
+                        .stream())
+                .limit(MAX_CHECKS)
+                .toList();
         boolean unique = all(parts, "uniqueItems").anyMatch(JsonNode::booleanValue);
-        int size = Math.max(contained, SampleScalars.least(parts, "minItems")) + more;
+        int size = Math.max(contained.size(), SampleScalars.least(parts, "minItems")) + more;
         ArrayNode array = JsonText.array();
         Set<JsonNode> taken = new HashSet<>();
         while (array.size() < size) {
@@ -229,7 +256,9 @@ final class Sampler {
             for (SchemaView part : parts) {
                 List<SchemaView> first = ArrayRules.first(part);
                 schemas.add(array.size() < first.size() ? first.get(array.size()) : ArrayRules.rest(part));
-                schemas.add(part.child(array.size() >= size - contained ? "contains" : ""));
+            }
+            if (array.size() >= size - contained.size()) {
+                schemas.add(contained.get(size - 1 - array.size()));
             }
             schemas.removeIf(one -> one.node().equals(BooleanNode.TRUE));
             chars += FIELD_CHARS;
@@ -248,13 +277,13 @@ final class Sampler {
     }
 
     private boolean fits(List<SchemaView> schemas, JsonNode value) {
-        if (!checksParts || schemas.isEmpty()) {
+        if (maxChecks == 0 || schemas.isEmpty()) {
             return true;
         }
         ObjectNode document = JsonText.object().setAll((ObjectNode) linked);
         document.remove("$ref");
         document.putArray("allOf").addAll(schemas.stream().map(SchemaView::node).toList());
-        return checks++ < MAX_CHECKS && validator.test(document, value);
+        return checks++ < maxChecks && validator.test(document, value);
     }
 
     private JsonNode counted(JsonNode value) {
@@ -263,6 +292,12 @@ final class Sampler {
     }
 
     private boolean hasRoom() {
-        return chars < MAX_CHARS && checks < MAX_CHECKS;
+        return chars < MAX_CHARS && checks <= maxChecks;
+    }
+
+    private static int size(JsonNode node, Set<Identity> seen) {
+        return node.isContainerNode() && seen.add(new Identity(node))
+                ? 1 + node.valueStream().mapToInt(inner -> size(inner, seen)).sum()
+                : 1;
     }
 }

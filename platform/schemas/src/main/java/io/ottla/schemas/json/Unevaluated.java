@@ -35,7 +35,7 @@ final class Unevaluated {
     private final Set<Identity> underWay = new HashSet<>();
 
     private Unevaluated(Comparison comparison, SchemaView reader, SchemaView writer, String keyword, String path) {
-        this.closed = writer.with(forWriting(writer).without(List.of(PROPERTIES, ITEMS, ORIGIN)));
+        this.closed = writer.with(comparison.progress().spelledOut(writer).without(List.of(PROPERTIES, ITEMS, ORIGIN)));
         this.comparison = comparison;
         this.keyword = keyword;
         this.demand = reader.child(keyword);
@@ -65,7 +65,7 @@ final class Unevaluated {
     }
 
     /** A schema in plain keywords that accepts at least as much: it names all that a schema beside them may evaluate. */
-    static SchemaView forWriting(SchemaView schema) {
+    static SchemaView forWriting(SchemaView schema, ComparisonProgress progress) {
         if (!schema.has(PROPERTIES) && !schema.has(ITEMS)) {
             return schema;
         }
@@ -76,17 +76,20 @@ final class Unevaluated {
                 part -> Stream.of("allOf", "anyOf", isChosen ? "" : "oneOf")
                         .flatMap(choice -> part.children(choice).stream()),
                 true);
+        progress.glance(beside.size());
         ObjectNode plain = schema.without(List.of());
         if (schema.has(PROPERTIES)
                 && !schema.has(OTHERS)
                 && beside.stream().skip(1).noneMatch(part -> opens(part, PROPERTIES))) {
             plain.set(OTHERS, schema.get(PROPERTIES));
+            // A member may be evaluated by a pattern instead of its name, and the reverse.
+            boolean hasPatterns = beside.stream().anyMatch(part -> part.has("patternProperties"));
             for (String map : List.of("properties", "patternProperties")) {
                 Map<String, List<JsonNode>> possible = new LinkedHashMap<>();
                 beside.forEach(part -> part.get(map)
                         .forEachEntry((name, member) -> possible.computeIfAbsent(
                                         name, unused -> new ArrayList<>(List.of(schema.get(PROPERTIES))))
-                                .add(member)));
+                                .add(hasPatterns ? BooleanNode.TRUE : member)));
                 ObjectNode members = plain.putObject(map);
                 possible.forEach((name, schemas) ->
                         members.set(name, schema.combining("anyOf", schemas).node()));
@@ -133,7 +136,7 @@ final class Unevaluated {
 
     /** Compares what a schema of the writer evaluates. Whenever that one holds, these of the reader do. */
     private void compareMembers(List<SchemaView> known, SchemaView writer) {
-        if (!underWay.add(new Identity(writer.node())) || !comparison.spend(underWay.size())) {
+        if (!underWay.add(new Identity(writer.node())) || !comparison.progress().spend(1, underWay.size())) {
             return;
         }
         List<SchemaView> holding = withBranches(known, writer);
@@ -168,7 +171,8 @@ final class Unevaluated {
     }
 
     private void compareMember(List<SchemaView> holding, String member, SchemaView written) {
-        boolean isEvaluated = holding.stream().anyMatch(reader -> evaluates(reader, member, written));
+        boolean isEvaluated = !comparison.progress().glance(holding.size())
+                || holding.stream().anyMatch(reader -> evaluates(reader, member, written));
         String name = member.substring(member.indexOf('/') + 1);
         boolean isProperty = member.startsWith("properties/");
         if (isEvaluated
@@ -226,7 +230,10 @@ final class Unevaluated {
         return more.size() > holding.size() ? withBranches(more, part) : more;
     }
 
-    private static List<SchemaView> plus(List<SchemaView> holding, Function<SchemaView, Stream<SchemaView>> more) {
+    private List<SchemaView> plus(List<SchemaView> holding, Function<SchemaView, Stream<SchemaView>> more) {
+        if (!comparison.progress().glance(holding.size())) {
+            return holding;
+        }
         Map<Identity, SchemaView> all = new LinkedHashMap<>();
         Stream.concat(holding.stream(), holding.stream().flatMap(more).flatMap(added -> parts(added).stream()))
                 .forEach(one -> all.putIfAbsent(new Identity(one.node()), one));
@@ -234,8 +241,12 @@ final class Unevaluated {
     }
 
     /** A schema and those that always hold with it. */
-    private static List<SchemaView> parts(SchemaView schema) {
-        return reached(schema, part -> part.children("allOf").stream(), false);
+    private List<SchemaView> parts(SchemaView schema) {
+        List<SchemaView> parts = comparison.progress().isExhausted()
+                ? List.of()
+                : reached(schema, part -> part.children("allOf").stream(), false);
+        comparison.progress().glance(parts.size());
+        return parts;
     }
 
     private static List<SchemaView> reached(

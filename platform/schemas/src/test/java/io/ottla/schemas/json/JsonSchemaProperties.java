@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
@@ -14,11 +15,13 @@ import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.SchemaType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -137,21 +140,24 @@ class JsonSchemaProperties {
     }
 
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3})
-    void anObjectThatIsClosedBesideItsPartsKeepsItsOldValues(long seed) {
+    @ValueSource(longs = {1, 2, 3, 4})
+    void whatIsClosedBesideItsPartsKeepsItsOldValues(long seed) {
         RandomGenerator random = new SplittableRandom(seed);
+        String closing = seed % 4 == 0 ? "unevaluatedItems" : "unevaluatedProperties";
         int readable = 0;
         for (int pair = 0; pair < PAIRS; pair++) {
-            ObjectNode writer = loose(random, 2).put("unevaluatedProperties", false);
+            ObjectNode writer = loose(random, closing, 2).put(closing, false);
             ObjectNode reader = writer.deepCopy();
             List<ObjectNode> parts = new ArrayList<>();
             addParts(reader, parts);
             ObjectNode part = parts.get(random.nextInt(parts.size()));
             if (random.nextBoolean()) {
-                part.remove(
-                        List.of("properties", "allOf", "anyOf", "then", "else").get(random.nextInt(5)));
+                part.remove(part.propertyStream()
+                        .toList()
+                        .get(random.nextInt(part.size()))
+                        .getKey());
             } else {
-                part.setAll(loose(random, random.nextInt(2)));
+                part.setAll(loose(random, closing, random.nextInt(2)));
             }
             if (spread(random, reader).whyItCannotRead(spread(random, writer)).isEmpty()) {
                 readable += reader.equals(writer) ? 0 : 1;
@@ -161,28 +167,44 @@ class JsonSchemaProperties {
         assertThat(readable).as("seed %d: pairs that say something", seed).isGreaterThan(PAIRS / 30);
     }
 
-    /** An open object that demands little, so that many documents fit. */
-    private static ObjectNode loose(RandomGenerator random, int depth) {
-        ObjectNode schema = JsonText.object();
-        ObjectNode property = schema.putObject("properties")
-                .putObject("abcd".substring(random.nextInt(4)).substring(0, 1));
-        if (random.nextInt(3) == 0) {
-            property.put("type", random.nextBoolean() ? "number" : "string");
+    /** An object or a tuple that demands little, so that many documents fit. */
+    private static ObjectNode loose(RandomGenerator random, String closing, int depth) {
+        ObjectNode schema = JsonText.object().put("title", "part");
+        ObjectNode member = random.nextInt(3) == 0
+                ? JsonText.object().put("type", random.nextBoolean() ? "number" : "string")
+                : JsonText.object();
+        boolean isObject = closing.endsWith("Properties");
+        String name = "abcd".substring(random.nextInt(4)).substring(0, 1);
+        switch (random.nextInt(12)) {
+            case 0 -> schema.set(closing, random.nextBoolean() ? member : BooleanNode.FALSE);
+            case 1 ->
+                schema.set(
+                        isObject ? "additionalProperties" : "items", random.nextBoolean() ? member : BooleanNode.FALSE);
+            case 2 ->
+                (isObject ? schema.putObject("patternProperties") : schema).set(isObject ? name : "contains", member);
+            default -> {
+                if (isObject) {
+                    schema.putObject("properties").set(name, member);
+                } else {
+                    schema.putArray("prefixItems").addAll(Collections.nCopies(1 + random.nextInt(2), member));
+                }
+            }
         }
+        Supplier<ObjectNode> inner = () -> loose(random, closing, depth - 1);
         switch (depth == 0 ? -1 : random.nextInt(5)) {
-            case 0, 1 -> schema.putArray("allOf").add(loose(random, depth - 1)).add(loose(random, depth - 1));
-            case 2 -> schema.putArray("anyOf").add(loose(random, depth - 1)).add(loose(random, depth - 1));
-            case 3 -> List.of("if", "then", "else").forEach(side -> schema.set(side, loose(random, depth - 1)));
-            case 4 -> schema.putObject("dependentSchemas").set("a", loose(random, depth - 1));
-            default -> schema.put("title", "leaf");
+            case 0, 1 -> schema.putArray("allOf").add(inner.get()).add(inner.get());
+            case 2 -> schema.putArray("anyOf").add(inner.get()).add(inner.get());
+            case 3 -> List.of("if", "then", "else").forEach(side -> schema.set(side, inner.get()));
+            case 4 -> schema.putObject("dependentSchemas").set("a", inner.get());
+            default -> schema.put("description", "leaf");
         }
-        return schema;
+        return JsonText.parse(schema.toString()).deepCopy();
     }
 
     private static void addParts(JsonNode schema, List<ObjectNode> parts) {
         parts.add((ObjectNode) schema);
         Keywords.eachSubschema(schema, inner -> {
-            if (inner.has("properties")) {
+            if (inner.has("title")) {
                 addParts(inner, parts);
             }
         });
