@@ -18,8 +18,7 @@ final class Findings {
     private static final Pattern IN_AVRO =
             Pattern.compile("(.*?) at path '.*?'(?: \\(in the field '(.*?)'\\))?: (.*)", Pattern.DOTALL);
     private static final Pattern IN_PROTOBUF = Pattern.compile("(The \\w+ '.*?') at path '.*?'(.*)", Pattern.DOTALL);
-    private static final Pattern REFUSAL =
-            Pattern.compile("(.*?), details: \\[(.*)]( \\(error code \\d+\\))", Pattern.DOTALL);
+    private static final Pattern REFUSAL = Pattern.compile("(.*?), details: \\[(.*)]( \\(\\d+\\))", Pattern.DOTALL);
 
     private Findings() {}
 
