@@ -71,14 +71,13 @@ function Filters({ search }) {
     offset: search.from === 'offset' ? search.at : '0',
     end: isTime(search.before) ? wallClock(Number(search.before)) : '',
   });
-  const apply = ({ from, partition, key, text, where, undecodable, offset, time: chosen, end }) =>
+  const apply = ({ from, partition, key, text, where, offset, time: chosen, end }) =>
     changeQuery({
       from,
       partition,
       key,
       text,
       where,
-      undecodable,
       at: { offset, timestamp: parseWallClock(chosen) }[from],
       before: end ? parseWallClock(end) : null,
       cursor: null,
@@ -99,7 +98,6 @@ function Filters({ search }) {
     field('key', 'Key equals'),
     field('text', 'Contains text'),
     field('where', 'Fields', { placeholder: 'price > 5 and city = Köln' }),
-    field('undecodable', 'Records', { options: { '': 'All', true: 'Undecodable' } }),
     h('button', null, 'Search'),
   );
 }
@@ -159,7 +157,13 @@ function Results({ name, topic, search, formats, query }) {
   };
   const tools = [
     button('Filter', () => setUnfolded(!unfolded), { class: 'narrow-only', 'aria-expanded': unfolded }),
-    h('div.row', folding, formatSelects(formats, rows), toggle('UTC', inUtc.get(), switchZone)),
+    h(
+      'div.row',
+      folding,
+      formatSelects(formats, rows),
+      toggle('Undecodable', search.undecodable === 'true', (on) => changeQuery({ undecodable: on || null, cursor: null })),
+      toggle('UTC', inUtc.get(), switchZone),
+    ),
     tail && toggle('Live', live, setLive),
     rows.some((row) => row.dead_letter_of) && button('Send back', () => sendMatchesBack(name, whole)),
     button('Download', () => downloadMatches(name, whole)),

@@ -3,7 +3,8 @@ import { card } from '../../widgets/blocks.js';
 
 const BOX = { width: 190, height: 50 };
 const STEP = { x: 230, y: 70 };
-const MAX_LABEL = 24;
+const LABEL_WIDTH = BOX.width - 20;
+const KEPT_END = 8;
 const UNITS_PER_REM = 14;
 
 /** Places each node one column after its last predecessor. A topology has no cycles. */
@@ -24,7 +25,18 @@ function layOut(nodes) {
   });
 }
 
-const shorten = (text) => (text.length > MAX_LABEL ? `${text.slice(0, MAX_LABEL - 1)}…` : text);
+const widthOf = (text) => 6.4 * text.length + 2 * text.replace(/[^A-Z]/g, '').length;
+
+/** Generated names differ only at their end, so the middle goes. */
+function shorten(name) {
+  const text = name.replace(/-0+(?=\d)/g, '-');
+  let shown = text;
+  for (let start = Math.min(text.length - KEPT_END, LABEL_WIDTH); widthOf(shown) > LABEL_WIDTH; start--) {
+    shown = `${text.slice(0, start - 1)}…${text.slice(-KEPT_END)}`;
+  }
+  return shown;
+}
+
 const detail = (node) => node.detail ?? node.pattern ?? ((node.topics ?? node.stores).join(', ') || node.type);
 const describe = (node) => [`${node.name} (${detail(node)})`, ...node.successors].join(' to ');
 
@@ -42,7 +54,7 @@ function box(node) {
     { class: node.type, transform: `translate(${node.x} ${node.y})` },
     h('title', null, describe(node)),
     h('rect', { ...BOX, rx: 6 }),
-    h('text', { x: 12, y: 21 }, shorten((node.label ?? node.name).replace(/-0+(?=\d)/, '-'))),
+    h('text', { x: 12, y: 21 }, shorten(node.label ?? node.name)),
     h('text.muted', { x: 12, y: 38 }, node.detail ?? shorten(detail(node))),
   );
 }
