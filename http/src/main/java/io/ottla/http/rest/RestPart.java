@@ -18,7 +18,6 @@ import io.ottla.registry.api.RegistryPart;
 import io.ottla.web.endpoint.ApiDescriptions;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Range;
@@ -106,8 +105,8 @@ public final class RestPart implements Part {
                 node.system(),
                 () -> restSettings(node),
                 node.observer(),
-                Optional.of(new RegistryFormats(
-                        RegistryPart.registry(node), node.settings(SETTINGS).getBoolean(RegistryFormats.ALLOW_NULL))));
+                new RegistryFormats(
+                        RegistryPart.registry(node), node.settings(SETTINGS).getBoolean(RegistryFormats.ALLOW_NULL)));
         proxy.describeAlso(node.shared(ApiDescriptions.class, ApiDescriptions::new));
         MemberService.topicReplicas().forEach(node::keepReplicas);
         node.peers().onNewKey(() -> proxy.members().sealAgain());

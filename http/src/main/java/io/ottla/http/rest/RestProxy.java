@@ -46,7 +46,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     private final ActorSystem<?> system;
     private final Supplier<RestSettings> settings;
     private final CallObserver observer;
-    private final Optional<SchemaFormats> schemas;
+    private final SchemaFormats schemas;
     private volatile ApiDescriptions otherParts = new ApiDescriptions();
     private @Nullable KafkaClients clients;
     private @Nullable MemberService members;
@@ -60,13 +60,9 @@ public final class RestProxy implements RouteSource, AutoCloseable {
      * @param system runs its streams
      * @param settings asked at first use
      * @param observer told of every call
-     * @param schemas the formats that need a schema, if a registry is at hand
      */
     public RestProxy(
-            ActorSystem<?> system,
-            Supplier<RestSettings> settings,
-            CallObserver observer,
-            Optional<SchemaFormats> schemas) {
+            ActorSystem<?> system, Supplier<RestSettings> settings, CallObserver observer, SchemaFormats schemas) {
         this.system = system;
         this.settings = settings;
         this.observer = observer;
@@ -114,7 +110,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);
         BiFunction<KafkaClients, Rights, List<Endpoint>> table = (acting, rights) -> {
             RecordSender sending = new RecordSender(sender, acting, rights.principal());
-            Optional<SchemaFormats> formats = schemas.map(shared -> shared.limitedTo(rights));
+            SchemaFormats formats = schemas.limitedTo(rights);
             List<Endpoint> all = new ArrayList<>(V3Endpoints.of(
                     acting,
                     sending,

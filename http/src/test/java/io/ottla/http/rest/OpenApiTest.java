@@ -7,11 +7,13 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.clients.ClusterClients;
+import io.ottla.http.rest.schema.RegistryFormats;
 import io.ottla.http.rest.settings.RestSettings;
+import io.ottla.registry.SchemaRegistry;
+import io.ottla.registry.store.RegistrySettings;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -24,11 +26,13 @@ class OpenApiTest {
     @BeforeAll
     static void describe() {
         system = ActorSystem.create(Behaviors.empty(), "openapi-test");
+        SchemaRegistry closed = new SchemaRegistry(RegistrySettings.of(ClusterClients.anonymous("")));
+        closed.close();
         RestProxy proxy = new RestProxy(
                 system,
                 () -> RestSettings.of(ClusterClients.anonymous("127.0.0.1:1"), new LonePeer()),
                 (endpoint, status, nanos) -> {},
-                Optional.empty());
+                new RegistryFormats(closed, false));
         routes = proxy.endpoints();
         description = RestProxy.description(routes);
     }

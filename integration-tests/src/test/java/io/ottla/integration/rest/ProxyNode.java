@@ -11,9 +11,9 @@ import io.ottla.web.HttpFront;
 import io.ottla.web.health.HealthCheck;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 /** A REST proxy of its own in front of a cluster: several of them are the nodes of a proxy without a sticky instance. */
@@ -24,10 +24,10 @@ final class ProxyNode implements AutoCloseable {
     private final HttpFront front;
 
     ProxyNode(String bootstrapServers, UnaryOperator<RestSettingsBuilder> change) {
-        this(bootstrapServers, change, Optional.empty());
+        this(bootstrapServers, change, new UnansweredRegistry(new AtomicInteger()));
     }
 
-    ProxyNode(String bootstrapServers, UnaryOperator<RestSettingsBuilder> change, Optional<SchemaFormats> schemas) {
+    ProxyNode(String bootstrapServers, UnaryOperator<RestSettingsBuilder> change, SchemaFormats schemas) {
         proxy = new RestProxy(
                 system,
                 () -> change.apply(RestSettings.builder(ClusterClients.anonymous(bootstrapServers), peers))

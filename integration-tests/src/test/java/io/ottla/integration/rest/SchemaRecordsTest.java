@@ -6,11 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.http.rest.format.Decoded;
-import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.integration.rest.RestClient.Answer;
 import io.ottla.testkit.OttlaCluster;
-import io.ottla.web.endpoint.HttpError;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
@@ -408,8 +404,8 @@ class SchemaRecordsTest {
                     .all()
                     .get();
         }
-        Unanswered registry = new Unanswered(new AtomicInteger());
-        try (ProxyNode node = new ProxyNode(broker.bootstrapServers(), settings -> settings, Optional.of(registry))) {
+        UnansweredRegistry registry = new UnansweredRegistry(new AtomicInteger());
+        try (ProxyNode node = new ProxyNode(broker.bootstrapServers(), settings -> settings, registry)) {
             String members = cluster + "/" + groups + "/" + name + "/members";
             node.client().post(members, json("{'member_name':'a','topics':['" + name + "']}"));
             while (registry.questions().get() == 0) {
@@ -426,23 +422,6 @@ class SchemaRecordsTest {
                             .asText())
                     .isEqualTo("kept");
             node.client().delete(members + "/a");
-        }
-    }
-
-    /** A registry that is down. */
-    private record Unanswered(AtomicInteger questions) implements SchemaFormats {
-        @Override
-        public Encoded encode(Field field, JsonNode data) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void requireNullable(Field field) {}
-
-        @Override
-        public Decoded decode(Optional<String> type, Written written) {
-            questions.incrementAndGet();
-            throw HttpError.coded(50002, "The schema registry does not answer");
         }
     }
 

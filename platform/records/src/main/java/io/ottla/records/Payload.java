@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.limits.OversizedRecord;
 import io.ottla.records.codec.DecodeLimit;
 import io.ottla.records.codec.JsonData;
 import io.ottla.records.codec.PlainCodec;
@@ -60,6 +61,12 @@ public record Payload(
     static Payload of(String format, int size, PlainCodec.Data data, @Nullable Source schema, DecodeLimit limit) {
         String text = JsonData.text(data.json(), limit.sizeFor(size));
         return new Payload(format, size, text, false, null, null, schema, data.omitted(), List.of(), data.branches());
+    }
+
+    static Payload notRead(OversizedRecord record) {
+        int size = (int) Math.min(Integer.MAX_VALUE, record.bytes());
+        return new Payload(
+                "text", size, "", true, "Not read: " + record.reason(), null, null, null, List.of(), Set.of());
     }
 
     static Payload hex(byte[] bytes) {

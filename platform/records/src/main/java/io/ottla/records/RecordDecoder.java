@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -98,17 +97,7 @@ public final class RecordDecoder {
     /** The whole record as text. */
     public ShownRecord show(ConsumerRecord<byte[], byte[]> record) {
         if (record instanceof OversizedRecord oversized) {
-            Payload notRead = new Payload(
-                    "text",
-                    (int) Math.min(Integer.MAX_VALUE, oversized.bytes()),
-                    "",
-                    true,
-                    "Not read: " + oversized.reason(),
-                    null,
-                    null,
-                    null,
-                    List.of(),
-                    Set.of());
+            Payload notRead = Payload.notRead(oversized);
             return new ShownRecord(
                     record.partition(), record.offset(), record.timestamp(), null, notRead, List.of(), 0, null);
         }

@@ -6,12 +6,10 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** The formats that a client chose for the keys and values that it reads. {@link RecordOutput} renders them. */
 public record ChosenFormats(Chosen key, Chosen value) {
-    private static final Set<String> SCHEMA_FORMATS = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
 
     /**
      * A format that the client chose.
@@ -21,12 +19,8 @@ public record ChosenFormats(Chosen key, Chosen value) {
      */
     public record Chosen(boolean waits, Function<Written, Decoded> reader) {}
 
-    /**
-     * As the query of a call asks for by {@code key_format} and {@code value_format}.
-     *
-     * @param schemas the formats that need a schema, if a registry is at hand
-     */
-    public static ChosenFormats of(Call call, Optional<SchemaFormats> schemas) {
+    /** As the query of a call asks for by {@code key_format} and {@code value_format}. */
+    public static ChosenFormats of(Call call, SchemaFormats schemas) {
         return new ChosenFormats(format(call, "key_format", schemas), format(call, "value_format", schemas));
     }
 
@@ -53,7 +47,7 @@ public record ChosenFormats(Chosen key, Chosen value) {
         });
     }
 
-    private static Chosen format(Call call, String parameter, Optional<SchemaFormats> schemas) {
+    private static Chosen format(Call call, String parameter, SchemaFormats schemas) {
         return named(call.query(parameter).orElse("AUTO"), schemas)
                 .orElseThrow(() -> HttpError.of(
                         400,
@@ -62,21 +56,21 @@ public record ChosenFormats(Chosen key, Chosen value) {
     }
 
     /** The format of this name, whatever its case. */
-    public static Optional<Chosen> named(String asked, Optional<SchemaFormats> schemas) {
+    public static Optional<Chosen> named(String asked, SchemaFormats schemas) {
         String name = asked.toUpperCase(Locale.ROOT);
         if (name.equals("AUTO")) {
             return Optional.of(new Chosen(false, written -> detect(written.bytes())));
         }
         if (name.equals("DECODED")) {
-            return schemas.map(known -> new Chosen(true, written -> byItsSchema(known, written)));
+            return Optional.of(new Chosen(true, written -> byItsSchema(schemas, written)));
         }
-        if (SCHEMA_FORMATS.contains(name)) {
-            return schemas.map(known -> new Chosen(true, written -> known.decode(Optional.of(name), written)));
+        if (SchemaFormats.TYPES.contains(name)) {
+            return Optional.of(new Chosen(true, written -> schemas.decode(Optional.of(name), written)));
         }
         return DataFormat.named(name)
                 .map(format -> new Chosen(
                         false,
-                        written -> read(format, written.bytes())
+                        written -> format.read(written.bytes())
                                 .orElseThrow(() -> HttpError.coded(
                                         408,
                                         SchemaFormats.UNDECODABLE,
@@ -101,13 +95,9 @@ public record ChosenFormats(Chosen key, Chosen value) {
     /** JSON, else text, else base64. A number or a word alone counts as text, because it is rarely meant as JSON. */
     private static Decoded detect(byte[] bytes) {
         boolean likeJson = bytes.length > 0 && (bytes[0] == '{' || bytes[0] == '[' || bytes[0] == '"');
-        return (likeJson ? read(DataFormat.JSON, bytes) : Optional.<Decoded>empty())
-                .or(() -> read(DataFormat.STRING, bytes))
-                .or(() -> read(DataFormat.BINARY, bytes))
+        return (likeJson ? DataFormat.JSON.read(bytes) : Optional.<Decoded>empty())
+                .or(() -> DataFormat.STRING.read(bytes))
+                .or(() -> DataFormat.BINARY.read(bytes))
                 .orElseThrow();
-    }
-
-    private static Optional<Decoded> read(DataFormat format, byte[] bytes) {
-        return format.read(bytes).map(content -> new Decoded(format.name(), content));
     }
 }

@@ -17,55 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** The JSON representation of a key or value that needs no schema. */
 public enum DataFormat {
     /** Any bytes, as base64. */
-    BINARY {
-        @Override
-        byte[] bytesOf(JsonNode data) throws IOException {
-            if (!data.isTextual()) {
-                throw new IOException("not a text");
-            }
-            try {
-                return Base64.getDecoder().decode(data.textValue());
-            } catch (IllegalArgumentException notPlain) {
-                // Jackson's decoder is slower, but accepts line breaks.
-                return TextNode.valueOf(data.textValue().strip())
-                        .getBinaryValue(Base64Variants.getDefaultVariant().withPaddingAllowed());
-            }
-        }
-
-        @Override
-        public Optional<byte[]> read(byte[] bytes) {
-            return Optional.of(bytes);
-        }
-    },
-
+    BINARY,
     /** A JSON document, as itself. */
-    JSON {
-        @Override
-        byte[] bytesOf(JsonNode data) {
-            return Json.bytes(data);
-        }
-
-        @Override
-        public Optional<byte[]> read(byte[] bytes) {
-            return JsonData.compact(bytes);
-        }
-    },
-
+    JSON,
     /** A text in UTF-8, as a string. */
-    STRING {
-        @Override
-        byte[] bytesOf(JsonNode data) throws IOException {
-            if (!data.isTextual()) {
-                throw new IOException("not a text");
-            }
-            return data.textValue().getBytes(StandardCharsets.UTF_8);
-        }
-
-        @Override
-        public Optional<byte[]> read(byte[] bytes) {
-            return Bytes.utf8(bytes).map(text -> bytes);
-        }
-    };
+    STRING;
 
     /** The format of this name, whatever its case. */
     public static Optional<DataFormat> named(String name) {
@@ -87,14 +43,35 @@ public enum DataFormat {
             return null;
         }
         try {
-            return data.isBinary() ? data.binaryValue() : bytesOf(data);
+            if (data.isBinary() || this == JSON) {
+                return data.isBinary() ? data.binaryValue() : Json.bytes(data);
+            }
+            if (!data.isTextual()) {
+                throw new IOException("not a text");
+            }
+            return this == STRING ? data.textValue().getBytes(StandardCharsets.UTF_8) : base64(data.textValue());
         } catch (IOException unfit) {
             throw HttpError.of(400, this == BINARY ? "The data is not base64 in a string" : "The data is not a string");
         }
     }
 
-    /** The {@link Decoded#content} of these bytes; empty if they are not of this format. */
-    public abstract Optional<byte[]> read(byte[] bytes);
+    private static byte[] base64(String text) throws IOException {
+        try {
+            return Base64.getDecoder().decode(text);
+        } catch (IllegalArgumentException notPlain) {
+            // Jackson's decoder is slower, but accepts line breaks.
+            return TextNode.valueOf(text.strip())
+                    .getBinaryValue(Base64Variants.getDefaultVariant().withPaddingAllowed());
+        }
+    }
 
-    abstract byte[] bytesOf(JsonNode data) throws IOException;
+    /** The data in these bytes; empty if they are not of this format. */
+    Optional<Decoded> read(byte[] bytes) {
+        Optional<byte[]> content = switch (this) {
+            case BINARY -> Optional.of(bytes);
+            case JSON -> JsonData.compact(bytes);
+            case STRING -> Bytes.utf8(bytes).map(text -> bytes);
+        };
+        return content.map(found -> new Decoded(name(), found));
+    }
 }

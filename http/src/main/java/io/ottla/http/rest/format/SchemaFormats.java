@@ -8,16 +8,19 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The formats whose bytes mean nothing without a schema: Avro, JSON Schema, Protobuf. Who has a schema registry at hand
- * implements them. The methods may block, and are called on threads that may; they refuse with
+ * The formats whose bytes mean nothing without a schema: Avro, JSON Schema, Protobuf. The methods may block, and are called on threads that may; they refuse with
  * {@link io.ottla.web.endpoint.Refusal}.
  */
 public interface SchemaFormats {
+    /** The names of these formats. */
+    Set<String> TYPES = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
+
     /** The error code of data that is not of its format. */
     int UNDECODABLE = 40801;
 
@@ -39,10 +42,10 @@ public interface SchemaFormats {
     }
 
     /** The formats that a call to produce asks for. */
-    static Optional<SchemaFormats> askedBy(Call call, Optional<SchemaFormats> schemas) {
+    default SchemaFormats askedBy(Call call) {
         boolean strict = Scalars.flag(TextNode.valueOf(call.query("strict").orElse("false")))
                 .orElseThrow(() -> HttpError.of(400, "The query parameter strict must be true or false"));
-        return strict ? schemas.map(SchemaFormats::strict) : schemas;
+        return strict ? strict() : this;
     }
 
     /** The same formats, limited to the subjects that a caller may use. */

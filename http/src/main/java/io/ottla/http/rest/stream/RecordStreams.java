@@ -1,11 +1,13 @@
 package io.ottla.http.rest.stream;
 
 import akka.NotUsed;
+import akka.http.javadsl.model.HttpResponse;
 import akka.stream.javadsl.Source;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.DataFormat;
+import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.kafka.KafkaClients;
-import io.ottla.limits.ReadMemory;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -26,16 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** Makes streams of a topic's records from what a call asks for. */
-public final class RecordStreams {
-    private final KafkaClients kafka;
-    private final ReaderPool pool;
-
-    /** Streams read by this pool. */
-    public RecordStreams(KafkaClients kafka, ReaderPool pool) {
-        this.kafka = kafka;
-        this.pool = pool;
-    }
-
+public record RecordStreams(KafkaClients kafka, ReaderPool pool) {
     /**
      * A stream that runs once.
      *
@@ -74,8 +67,12 @@ public final class RecordStreams {
                         })));
     }
 
-    ReadMemory readMemory() {
-        return pool.settings().readMemory();
+    /** Answers with the records of this partition, or else of those that the query names. */
+    public CompletionStage<HttpResponse> answer(Call call, SchemaFormats schemas, Optional<Integer> partition) {
+        ChosenFormats format = ChosenFormats.of(call, schemas);
+        return open(call, call.parameter("topic_name"), partition)
+                .thenApply(opened -> StreamAnswer.of(
+                        call, pool.settings().readMemory(), Optional.of(opened.positions()), format, opened.records()));
     }
 
     private Opened opened(String principal, List<Cursor> cursors, Optional<byte[]> key, boolean isAtEnd) {

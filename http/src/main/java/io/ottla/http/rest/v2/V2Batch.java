@@ -27,7 +27,6 @@ record V2Batch(
     static final int PARTITION_NOT_FOUND = 40402;
     private static final int KEY_SCHEMA_MISSING = 42201;
     private static final int VALUE_SCHEMA_MISSING = 42202;
-    private static final int SERIALIZATION = 42207;
     private static final Set<String> FIELDS =
             Set.of("records", "key_schema", "key_schema_id", "value_schema", "value_schema_id");
 
@@ -44,12 +43,12 @@ record V2Batch(
             int partitions,
             String format,
             ByteString bytes,
-            Optional<SchemaFormats> schemas) {
+            SchemaFormats schemas) {
         JsonNode body = V2Body.object(ProducedJson.batch(bytes, format), FIELDS);
         partition.ifPresent(id -> requirePartition(id, partitions));
         Set<String> fields = partition.isPresent() ? Set.of("key", "value") : Set.of("key", "value", "partition");
-        Side keys = Side.of(topic, true, format, body, schemas);
-        Side values = Side.of(topic, false, format, body, schemas);
+        Side keys = new Side(topic, true, format, body, schemas);
+        Side values = new Side(topic, false, format, body, schemas);
         List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
         for (JsonNode record : V2Body.objects(body, "records", fields)) {
             Integer target =
@@ -77,21 +76,15 @@ record V2Batch(
         private final boolean key;
         private final Optional<DataFormat> plain;
         private final SchemaFormats.Field field;
-        private final Optional<SchemaFormats> schemas;
+        private final SchemaFormats schemas;
         private Optional<Integer> schemaId = Optional.empty();
 
-        private Side(
-                boolean key, Optional<DataFormat> plain, SchemaFormats.Field field, Optional<SchemaFormats> schemas) {
-            this.key = key;
-            this.plain = plain;
-            this.field = field;
-            this.schemas = schemas;
-        }
-
-        static Side of(String topic, boolean key, String format, JsonNode body, Optional<SchemaFormats> schemas) {
+        Side(String topic, boolean key, String format, JsonNode body, SchemaFormats schemas) {
             String prefix = key ? "key_" : "value_";
-
-            SchemaFormats.Field field = new SchemaFormats.Field(
+            this.key = key;
+            this.schemas = schemas;
+            plain = DataFormat.named(format);
+            field = new SchemaFormats.Field(
                     topic,
                     key,
                     Optional.of(format.toUpperCase(Locale.ROOT)),
@@ -100,13 +93,12 @@ record V2Batch(
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
-            return new Side(key, DataFormat.named(format), field, schemas);
         }
 
         byte @Nullable [] bytes(JsonNode data) {
             if (data.isMissingNode() || data.isNull()) {
                 if (plain.isEmpty()) {
-                    schemas.ifPresent(formats -> formats.requireNullable(field));
+                    schemas.requireNullable(field);
                 }
                 return null;
             }
@@ -123,9 +115,7 @@ record V2Batch(
                         : HttpError.coded(
                                 VALUE_SCHEMA_MISSING, "Request includes values but does not include value schema");
             }
-            SchemaFormats.Encoded encoded = schemas.orElseThrow(
-                            () -> HttpError.coded(SERIALIZATION, "Schema Registry not defined"))
-                    .encode(field, data);
+            SchemaFormats.Encoded encoded = schemas.encode(field, data);
             schemaId = Optional.of(encoded.schemaId());
             return encoded.bytes();
         }

@@ -25,17 +25,9 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 
 /** Creates and deletes consumer instances, and handles their requests. */
-final class V2Consumers {
+record V2Consumers(MemberService members, V2Records records) {
     static final String INSTANCE = "/consumers/{group_name}/instances/{instance}";
     private static final int ILLEGAL_STATE = 40903;
-
-    private final MemberService members;
-    private final V2Records records;
-
-    V2Consumers(MemberService members, V2Records records) {
-        this.members = members;
-        this.records = records;
-    }
 
     /** Does what a call asks for, on the thread of its member. */
     @FunctionalInterface

@@ -6,20 +6,15 @@ import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All endpoints of version 2. */
 public final class V2Endpoints {
     private V2Endpoints() {}
 
-    /**
-     * The endpoints.
-     *
-     * @param schemas the formats that need a schema, if a registry is at hand
-     */
+    /** The endpoints. */
     public static List<Endpoint> of(
-            KafkaClients kafka, RecordSender sender, MemberService members, Optional<SchemaFormats> schemas) {
+            KafkaClients kafka, RecordSender sender, MemberService members, SchemaFormats schemas) {
         return Stream.of(
                         new V2Topics(kafka).endpoints(),
                         RecordSender.needingWrite(new V2Produce(sender, schemas).endpoints()),

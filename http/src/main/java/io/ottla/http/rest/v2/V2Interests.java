@@ -22,13 +22,7 @@ import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.TopicPartition;
 
 /** The subscription and assignment endpoints of a consumer instance. Subscribing and assigning exclude each other. */
-final class V2Interests {
-    private final MemberService members;
-
-    V2Interests(MemberService members) {
-        this.members = members;
-    }
-
+record V2Interests(MemberService members) {
     CompletionStage<HttpResponse> subscribe(Call call, ByteString bytes, MemberConsumer consumer) {
         JsonNode body = V2Body.object(bytes, Set.of("topics", "topic_pattern"));
         if (consumer.descriptor().interest() instanceof Interest.Partitions) {

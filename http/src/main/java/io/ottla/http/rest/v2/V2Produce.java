@@ -17,7 +17,6 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.RecordTrees;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,18 +28,10 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Produces a batch. All records are parsed before the first is sent, and each gets its own result. */
-final class V2Produce {
+record V2Produce(RecordSender sender, SchemaFormats schemas) {
     private static final int TOPIC_NOT_FOUND = 40401;
     private static final int KAFKA_ERROR = 50002;
     private static final int KAFKA_RETRIABLE_ERROR = 50003;
-
-    private final RecordSender sender;
-    private final Optional<SchemaFormats> schemas;
-
-    V2Produce(RecordSender sender, Optional<SchemaFormats> schemas) {
-        this.sender = sender;
-        this.schemas = schemas;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(
@@ -68,7 +59,7 @@ final class V2Produce {
         String format = V2Types.producedFormat(call);
         var type = V2Types.answer(call);
         String topic = call.parameter("topic_name");
-        Optional<SchemaFormats> asked = SchemaFormats.askedBy(call, schemas);
+        SchemaFormats asked = schemas.askedBy(call);
         return call.records()
                 .thenApply(ByteString::compact)
                 .thenCompose(bytes -> send(

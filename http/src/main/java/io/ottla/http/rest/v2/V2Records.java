@@ -17,24 +17,17 @@ import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Reads records for a consumer instance, in the format it was created with. */
-final class V2Records {
+record V2Records(SchemaFormats schemas) {
     private static final int WRONG_FORMAT = 40601;
     private static final long MAX_WAIT_MILLIS = 50_000;
     private static final long DEFAULT_WAIT_MILLIS = 1_000;
     private static final int MAX_RECORDS = 100_000;
     private static final int FIRST_BYTES = 8 << 10;
-
-    private final Optional<SchemaFormats> schemas;
-
-    V2Records(Optional<SchemaFormats> schemas) {
-        this.schemas = schemas;
-    }
 
     HttpResponse read(Call call, MemberConsumer consumer, Receipt receipt) {
         String format = consumer.descriptor().settings().format();
@@ -65,11 +58,7 @@ final class V2Records {
         JsonBuffer json = new JsonBuffer(FIRST_BYTES).raw("[");
         int written = 0;
         try {
-            Chosen chosen = ChosenFormats.named(format, schemas)
-                    .orElseGet(() -> new Chosen(false, unread -> {
-                        throw HttpError.coded(
-                                408, SchemaFormats.UNDECODABLE, "Error reading message: there is no schema registry");
-                    }));
+            Chosen chosen = ChosenFormats.named(format, schemas).orElseThrow();
             for (;
                     written < records.size() && !(chosen.waits() && json.size() > DecodeLimit.OF_NODE.bytes());
                     written++) {

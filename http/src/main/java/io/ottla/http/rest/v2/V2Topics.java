@@ -26,14 +26,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Brokers, topics and partitions as version 2 shows them. */
-final class V2Topics {
+record V2Topics(KafkaClients kafka) {
     private static final int PARTITION_NOT_FOUND = 40402;
-
-    private final KafkaClients kafka;
-
-    V2Topics(KafkaClients kafka) {
-        this.kafka = kafka;
-    }
 
     List<Endpoint> endpoints() {
         String partitions = "/topics/{topic_name}/partitions";

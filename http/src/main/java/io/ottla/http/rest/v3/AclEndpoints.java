@@ -18,18 +18,12 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** The ACL endpoints. A cluster without an authorizer rejects them, and the response reports that. */
-final class AclEndpoints {
+record AclEndpoints(ClusterAccess cluster) {
     private static final String ACLS = "/v3/clusters/{cluster_id}/acls";
     private static final String[] QUERY = {
         "resource_type", "resource_name", "pattern_type", "principal", "host", "operation", "permission"
     };
     private static final int NO_AUTHORIZER = 40002;
-
-    private final ClusterAccess cluster;
-
-    AclEndpoints(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

@@ -13,13 +13,7 @@ import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.Node;
 
 /** The cluster and its brokers. */
-final class ClusterEndpoints {
-    private final ClusterAccess cluster;
-
-    ClusterEndpoints(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
-
+record ClusterEndpoints(ClusterAccess cluster) {
     List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.get(

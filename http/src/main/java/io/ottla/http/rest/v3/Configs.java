@@ -24,13 +24,7 @@ import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Reads and changes the settings of any kind of resource. */
-final class Configs {
-    private final ClusterAccess cluster;
-
-    Configs(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
-
+record Configs(ClusterAccess cluster) {
     /** All settings of these owners, each owner's by name. */
     CompletionStage<List<ObjectNode>> read(Links links, Collection<? extends ConfigOwner> owners) {
         return describe(owners).thenApply(found -> {

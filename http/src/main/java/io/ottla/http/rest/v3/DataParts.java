@@ -5,17 +5,11 @@ import io.ottla.http.rest.format.DataFormat;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.web.endpoint.HttpError;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads keys and values of produce requests.
- *
- * @param schemas the formats that need a schema, if a registry is at hand
- */
-record DataParts(Optional<SchemaFormats> schemas) {
+/** Reads keys and values of produce requests. */
+record DataParts(SchemaFormats schemas) {
     private static final int UNPROCESSABLE = 422;
-    private static final Set<String> SCHEMA_TYPES = Set.of("AVRO", "JSONSCHEMA", "PROTOBUF");
 
     /**
      * The key or value in this field of a record; may block where a schema has to be asked for.
@@ -31,7 +25,7 @@ record DataParts(Optional<SchemaFormats> schemas) {
         }
         JsonNode data = field.path("data");
         Optional<String> type = Fields.text(field, "type");
-        if (type.isPresent() && !SCHEMA_TYPES.contains(type.get())) {
+        if (type.isPresent() && !SchemaFormats.TYPES.contains(type.get())) {
             return plain(type.get(), data);
         }
         return bySchema(topic, key, type, field, data);
@@ -49,11 +43,6 @@ record DataParts(Optional<SchemaFormats> schemas) {
         if (type.isPresent() && (id.isPresent() || version.isPresent())) {
             throw HttpError.of(400, "'type' cannot be used with 'schema_id' or 'schema_version'");
         }
-        SchemaFormats formats = schemas.orElseThrow(() -> HttpError.of(
-                422,
-                "Schema Registry not defined, no Schema Registry client available to serialize the "
-                        + (key ? "key" : "value")));
-
         SchemaFormats.Field chosen = new SchemaFormats.Field(
                 topic,
                 key,
@@ -63,17 +52,17 @@ record DataParts(Optional<SchemaFormats> schemas) {
                 version,
                 Fields.text(field, "subject"),
                 Fields.text(field, "subject_name_strategy"));
-        return encode(formats, chosen, data);
+        return encode(chosen, data);
     }
 
     /** Version 3 has no finer codes for a schema that cannot be had. */
-    private static DataPart encode(SchemaFormats formats, SchemaFormats.Field field, JsonNode data) {
+    private DataPart encode(SchemaFormats.Field field, JsonNode data) {
         try {
             if (data.isMissingNode() || data.isNull()) {
-                formats.requireNullable(field);
+                schemas.requireNullable(field);
                 return DataPart.NONE;
             }
-            SchemaFormats.Encoded encoded = formats.encode(field, data);
+            SchemaFormats.Encoded encoded = schemas.encode(field, data);
             return new DataPart(encoded.bytes(), encoded.type(), Optional.of(encoded));
         } catch (HttpError refusal) {
             throw refusal.status() == UNPROCESSABLE ? HttpError.of(UNPROCESSABLE, refusal.reason()) : refusal;

@@ -17,13 +17,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Queries the cluster for consumer groups. */
-final class GroupAccess {
-    private final ClusterAccess cluster;
-
-    GroupAccess(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
-
+record GroupAccess(ClusterAccess cluster) {
     /**
      * How far a group is behind in one partition.
      *

@@ -17,19 +17,11 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /** Consumer groups, their members, and what these read. */
-final class GroupEndpoints {
+record GroupEndpoints(ClusterAccess cluster, GroupAccess groups) {
     private static final String GROUPS = "/v3/clusters/{cluster_id}/consumer-groups";
     private static final String GROUP = GROUPS + "/{consumer_group_id}";
     private static final String CONSUMERS = GROUP + "/consumers";
     private static final String ASSIGNMENTS = CONSUMERS + "/{consumer_id}/assignments";
-
-    private final ClusterAccess cluster;
-    private final GroupAccess groups;
-
-    GroupEndpoints(ClusterAccess cluster, GroupAccess groups) {
-        this.cluster = cluster;
-        this.groups = groups;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

@@ -41,7 +41,7 @@ import org.apache.kafka.common.acl.AclOperation;
  * Creates, reads, streams, commits and deletes consumer group members through any node. Uncommitted records are
  * redelivered when the member's owner node is lost.
  */
-final class GroupMembers {
+record GroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats schemas) {
     private static final String MEMBERS = "/v3/clusters/{cluster_id}/consumer-groups/{consumer_group_id}/members";
     private static final String MEMBER = MEMBERS + "/{member_name}";
     private static final long DEFAULT_WAIT_MILLIS = 1_000;
@@ -53,16 +53,6 @@ final class GroupMembers {
     private static final long CHUNK_BYTES = 64 << 10;
     /** Short, because commits wait for it. */
     private static final Duration STREAM_WAIT = Duration.ofMillis(200);
-
-    private final ClusterAccess cluster;
-    private final MemberService members;
-    private final Optional<SchemaFormats> schemas;
-
-    GroupMembers(ClusterAccess cluster, MemberService members, Optional<SchemaFormats> schemas) {
-        this.cluster = cluster;
-        this.members = members;
-        this.schemas = schemas;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(
@@ -164,7 +154,6 @@ final class GroupMembers {
                 : Json.parse(bytes).orElseThrow(() -> HttpError.of(400, "The request body is not valid JSON"));
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (JsonNode entry : Fields.list(body, "offsets")) {
-
             offsets.put(
                     new TopicPartition(
                             Fields.requiredText(entry, "topic_name"),

@@ -13,16 +13,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoints for consumer group lag. */
-final class LagEndpoints {
+record LagEndpoints(ClusterAccess cluster, GroupAccess groups) {
     private static final String GROUP = "/v3/clusters/{cluster_id}/consumer-groups/{consumer_group_id}";
-
-    private final ClusterAccess cluster;
-    private final GroupAccess groups;
-
-    LagEndpoints(ClusterAccess cluster, GroupAccess groups) {
-        this.cluster = cluster;
-        this.groups = groups;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

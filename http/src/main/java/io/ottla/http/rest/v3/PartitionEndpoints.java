@@ -17,17 +17,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /** Partitions of a topic, their replicas and their offsets. */
-final class PartitionEndpoints {
+record PartitionEndpoints(ClusterAccess cluster, TopicEndpoints topics) {
     private static final String PARTITIONS = "/v3/clusters/{cluster_id}/topics/{topic_name}/partitions";
     private static final String PARTITION = PARTITIONS + "/{partition_id}";
-
-    private final ClusterAccess cluster;
-    private final TopicEndpoints topics;
-
-    PartitionEndpoints(ClusterAccess cluster, TopicEndpoints topics) {
-        this.cluster = cluster;
-        this.topics = topics;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

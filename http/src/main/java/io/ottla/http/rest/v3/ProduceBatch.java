@@ -15,17 +15,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /** Produces up to ten records from one body and reports which succeeded. */
-final class ProduceBatch {
+record ProduceBatch(RecordProducer producer) {
     private static final int MAX_ENTRIES = 10;
     private static final int BATCH_UNUSABLE = 42208;
     private static final int MULTI_STATUS = 207;
     private static final Pattern ID = Pattern.compile("[0-9a-zA-Z-_]{1,80}");
-
-    private final RecordProducer producer;
-
-    ProduceBatch(RecordProducer producer) {
-        this.producer = producer;
-    }
 
     private record Outcome(String id, ObjectNode answer, boolean success) {}
 

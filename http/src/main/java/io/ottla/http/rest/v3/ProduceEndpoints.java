@@ -21,7 +21,6 @@ import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.StreamGuard;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -36,12 +35,12 @@ final class ProduceEndpoints {
     ProduceEndpoints(
             ClusterAccess cluster,
             RecordSender sender,
-            Optional<SchemaFormats> schemas,
+            SchemaFormats schemas,
             RestSettings settings,
             ProduceThrottle throttle) {
         this.cluster = cluster;
         Function<Call, RecordProducer> producer =
-                call -> new RecordProducer(sender, new DataParts(SchemaFormats.askedBy(call, schemas)), throttle);
+                call -> new RecordProducer(sender, new DataParts(schemas.askedBy(call)), throttle);
         this.flow = call -> new ProduceFlow(producer.apply(call), settings.longestProduce());
         this.batch = producer.andThen(ProduceBatch::new);
     }

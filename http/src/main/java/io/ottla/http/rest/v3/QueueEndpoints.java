@@ -37,7 +37,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** A topic as a work queue: workers lease its records on any node, and acknowledge them by their receipts on any node. */
-final class QueueEndpoints {
+record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements acknowledgements, SchemaFormats schemas) {
     static final String GROUP = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}";
     private static final String KIND = "KafkaLeasedRecord";
     private static final long DEFAULT_WAIT_MS = 20_000;
@@ -45,19 +45,6 @@ final class QueueEndpoints {
     private static final int MAX_RECORDS = 500;
     private static final int MAX_ACKNOWLEDGEMENTS = 1_000;
     private static final int MAX_NAME_CHARS = 8_000;
-
-    private final ClusterAccess cluster;
-    private final Queues queues;
-    private final Acknowledgements acknowledgements;
-    private final Optional<SchemaFormats> schemas;
-
-    QueueEndpoints(
-            ClusterAccess cluster, Queues queues, Acknowledgements acknowledgements, Optional<SchemaFormats> schemas) {
-        this.cluster = cluster;
-        this.queues = queues;
-        this.acknowledgements = acknowledgements;
-        this.schemas = schemas;
-    }
 
     List<Endpoint> endpoints() {
         List<Endpoint> all = new ArrayList<>();

@@ -1,11 +1,13 @@
 package io.ottla.http.rest.v3;
 
-import io.ottla.http.rest.stream.StreamEndpoints;
+import io.ottla.http.rest.format.SchemaFormats;
+import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
+import java.util.Optional;
 
 /** Reading: the records of a topic as they come, for as long as the client listens. */
-final class ReadEndpoints {
+record ReadEndpoints(ClusterAccess cluster, RecordStreams streams, SchemaFormats schemas) {
     private static final String TOPIC = "/v3/clusters/{cluster_id}/topics/{topic_name}";
     private static final String[] QUERY = {
         "from",
@@ -21,26 +23,19 @@ final class ReadEndpoints {
         "limit"
     };
 
-    private final ClusterAccess cluster;
-    private final StreamEndpoints streams;
-
-    ReadEndpoints(ClusterAccess cluster, StreamEndpoints streams) {
-        this.cluster = cluster;
-        this.streams = streams;
-    }
-
     List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.get(
                                 TOPIC + "/records",
                                 "The records of a topic as a stream",
-                                cluster.in((call, links) -> streams.ofTopic(call)))
+                                cluster.in((call, links) -> streams.answer(call, schemas, Optional.empty())))
                         .asking(QUERY)
                         .answering("KafkaRecordStream"),
                 Endpoint.get(
                                 TOPIC + "/partitions/{partition_id}/records",
                                 "The records of a partition as a stream",
-                                cluster.in((call, links) -> streams.ofPartition(call)))
+                                cluster.in((call, links) ->
+                                        streams.answer(call, schemas, Optional.of(call.number("partition_id")))))
                         .asking(QUERY)
                         .answering("KafkaRecordStream"));
     }

@@ -15,16 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Partitions that are being moved. */
-final class ReassignmentEndpoints {
+record ReassignmentEndpoints(ClusterAccess cluster, TopicEndpoints topics) {
     private static final String TOPICS = "/v3/clusters/{cluster_id}/topics";
-
-    private final ClusterAccess cluster;
-    private final TopicEndpoints topics;
-
-    ReassignmentEndpoints(ClusterAccess cluster, TopicEndpoints topics) {
-        this.cluster = cluster;
-        this.topics = topics;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

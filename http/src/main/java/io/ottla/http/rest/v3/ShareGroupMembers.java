@@ -40,7 +40,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  * Members of share groups (KIP-932), where the cluster has them: created, read, acknowledged record by record and ended through any
  * node.
  */
-final class ShareGroupMembers {
+record ShareGroupMembers(ClusterAccess cluster, MemberService members, SchemaFormats schemas) {
     private static final String MEMBERS = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}/members";
     private static final String MEMBER = MEMBERS + "/{member_name}";
     private static final String FEATURE = "share.version";
@@ -54,16 +54,6 @@ final class ShareGroupMembers {
 
     private static final int TAKEN = 200;
     private static final int NOT_TAKEN = 409;
-
-    private final ClusterAccess cluster;
-    private final MemberService members;
-    private final Optional<SchemaFormats> schemas;
-
-    ShareGroupMembers(ClusterAccess cluster, MemberService members, Optional<SchemaFormats> schemas) {
-        this.cluster = cluster;
-        this.members = members;
-        this.schemas = schemas;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

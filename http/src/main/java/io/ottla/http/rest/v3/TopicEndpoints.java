@@ -24,16 +24,10 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /** Topics: list, create, grow, delete. */
-final class TopicEndpoints {
+record TopicEndpoints(ClusterAccess cluster) {
     private static final String TOPICS = "/v3/clusters/{cluster_id}/topics";
     private static final String TOPIC = TOPICS + "/{topic_name}";
     private static final int BAD_PARTITIONS = 40002;
-
-    private final ClusterAccess cluster;
-
-    TopicEndpoints(ClusterAccess cluster) {
-        this.cluster = cluster;
-    }
 
     List<Endpoint> endpoints() {
         return List.of(

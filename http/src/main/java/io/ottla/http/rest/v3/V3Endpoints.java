@@ -7,21 +7,15 @@ import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.queue.Acknowledgements;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.stream.RecordStreams;
-import io.ottla.http.rest.stream.StreamEndpoints;
 import io.ottla.web.endpoint.Endpoint;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** All endpoints of version 3. */
 public final class V3Endpoints {
     private V3Endpoints() {}
 
-    /**
-     * The endpoints.
-     *
-     * @param schemas the formats that need a schema, if a registry is at hand
-     */
+    /** The endpoints. */
     public static List<Endpoint> of(
             KafkaClients kafka,
             RecordSender sender,
@@ -30,7 +24,7 @@ public final class V3Endpoints {
             MemberService members,
             Queues queues,
             Acknowledgements acknowledgements,
-            Optional<SchemaFormats> schemas) {
+            SchemaFormats schemas) {
         ClusterAccess cluster = new ClusterAccess(kafka);
         TopicEndpoints topics = new TopicEndpoints(cluster);
         GroupAccess groups = new GroupAccess(cluster);
@@ -45,7 +39,7 @@ public final class V3Endpoints {
                         new AclEndpoints(cluster).endpoints(),
                         RecordSender.needingWrite(
                                 new ProduceEndpoints(cluster, sender, schemas, kafka.settings(), throttle).endpoints()),
-                        new ReadEndpoints(cluster, new StreamEndpoints(streams, schemas)).endpoints(),
+                        new ReadEndpoints(cluster, streams, schemas).endpoints(),
                         new GroupMembers(cluster, members, schemas).endpoints(),
                         new ShareGroupMembers(cluster, members, schemas).endpoints(),
                         new QueueEndpoints(cluster, queues, acknowledgements, schemas).endpoints())

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 
 class RecordOutputTest {
     private static final ActorSystem<Void> SYSTEM = ActorSystem.create(Behaviors.empty(), "records");
-    private static final ChosenFormats DETECTED =
-            ChosenFormats.of(new Call(HttpRequest.GET("/records"), Map.of(), SYSTEM), Optional.empty());
+    private static final ChosenFormats DETECTED = ChosenFormats.of(
+            new Call(HttpRequest.GET("/records"), Map.of(), SYSTEM), refusing(HttpError.of(500, "not asked")));
 
     @AfterAll
     static void stop() {
@@ -82,7 +82,7 @@ class RecordOutputTest {
         List<Integer> reported = new ArrayList<>();
         Call call = new Call(HttpRequest.GET("/records?value_format=AVRO"), Map.of(), SYSTEM);
         for (int code : List.of(40801, 40301, 50002)) {
-            ChosenFormats watched = ChosenFormats.of(call, Optional.of(refusing(HttpError.coded(code, "no"))))
+            ChosenFormats watched = ChosenFormats.of(call, refusing(HttpError.coded(code, "no")))
                     .onFailure(() -> reported.add(code));
             Throwable failure = catchThrowable(() -> RecordOutput.one(watched, record(0, null, new byte[1])));
 
@@ -134,7 +134,8 @@ class RecordOutputTest {
             random.nextBytes(values.get(values.size() - 1));
         }
         ChosenFormats binary = ChosenFormats.of(
-                new Call(HttpRequest.GET("/records?value_format=BINARY"), Map.of(), SYSTEM), Optional.empty());
+                new Call(HttpRequest.GET("/records?value_format=BINARY"), Map.of(), SYSTEM),
+                refusing(HttpError.of(500, "not asked")));
 
         List<JsonNode> written = parsed(
                 binary, values.stream().map(value -> record(0, null, value)).toList());
@@ -166,7 +167,7 @@ class RecordOutputTest {
     private static String written(String format, HttpError refusal) {
         Call call = new Call(HttpRequest.GET("/records?value_format=" + format), Map.of(), SYSTEM);
         return RecordOutput.one(
-                        ChosenFormats.of(call, Optional.of(refusing(refusal))),
+                        ChosenFormats.of(call, refusing(refusal)),
                         new ConsumerRecord<>("t", 0, 7, null, new byte[] {1}))
                 .utf8String();
     }

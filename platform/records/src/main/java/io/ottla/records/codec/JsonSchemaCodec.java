@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
-public final class JsonSchemaCodec {
+final class JsonSchemaCodec {
     private final Schema schema;
     private final boolean divides;
 
@@ -18,7 +18,7 @@ public final class JsonSchemaCodec {
      *
      * @param references the texts of what the schema refers to, by the names it calls them; nothing else is looked for
      */
-    public JsonSchemaCodec(String text, List<NamedSchema> references) {
+    JsonSchemaCodec(String text, List<NamedSchema> references) {
         JsonNode linked =
                 new JsonSchemaLanguage().parse(text, references, false).linked();
         this.schema = BoundedCheck.compile(linked);
@@ -26,7 +26,7 @@ public final class JsonSchemaCodec {
     }
 
     /** The bytes of data that fits. Throws {@link UnfitData}. */
-    public byte[] encode(JsonNode data) {
+    byte[] encode(JsonNode data) {
         byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
         try {

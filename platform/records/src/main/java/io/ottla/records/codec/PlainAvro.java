@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.avro.Schema;
+import org.apache.kafka.common.utils.Utils;
 
 /** Avro. A schema that is just {@code bytes} has no length before them, as Confluent's serializer writes it. */
 record PlainAvro(Schema schema) implements PlainCodec {
@@ -19,8 +20,7 @@ record PlainAvro(Schema schema) implements PlainCodec {
 
     @Override
     public Data read(ByteBuffer bytes, DecodeLimit limit) {
-        byte[] all = new byte[bytes.remaining()];
-        bytes.get(all);
+        byte[] all = Utils.toArray(bytes);
         return schema.getType() == Schema.Type.BYTES
                 ? new Data(AvroMeanings.ofBytes(schema, all), null)
                 : AvroReader.data(schema, all, limit);
@@ -42,9 +42,7 @@ record PlainAvro(Schema schema) implements PlainCodec {
 
     @Override
     public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
-        byte[] all = new byte[bytes.remaining()];
-        bytes.get(all);
-        return AvroPrinter.print(schema, all, limit);
+        return AvroPrinter.print(schema, Utils.toArray(bytes), limit);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.ottla.schemas.json.JsonSchemaLanguage;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** JSON with a JSON Schema. Only writing needs the validator. */
@@ -22,8 +23,7 @@ final class PlainJson implements PlainCodec {
 
     @Override
     public Data read(ByteBuffer bytes, DecodeLimit limit) {
-        byte[] all = new byte[bytes.remaining()];
-        bytes.get(all);
+        byte[] all = Utils.toArray(bytes);
         limit.requireTreeFits(all);
         return new Data(JsonData.parse(all).orElseThrow(() -> new UnfitData("The bytes are not JSON")), null);
     }
@@ -35,9 +35,7 @@ final class PlainJson implements PlainCodec {
 
     @Override
     public byte[] decode(ByteBuffer bytes, DecodeLimit limit) {
-        byte[] all = new byte[bytes.remaining()];
-        bytes.get(all);
-        return JsonData.compact(all).orElseThrow(() -> new UnfitData("The bytes are not JSON"));
+        return JsonData.compact(Utils.toArray(bytes)).orElseThrow(() -> new UnfitData("The bytes are not JSON"));
     }
 
     @Override

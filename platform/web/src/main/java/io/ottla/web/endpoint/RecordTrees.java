@@ -33,8 +33,10 @@ public final class RecordTrees {
      * @return fails with an {@link HttpError}: 413 if the body can never fit, and 503 if it does not fit now
      */
     public <T> CompletionStage<T> parsing(ByteString body, Supplier<CompletionStage<T>> work) {
-        long count =
-                body.size() * (long) VALUES_PER_OBJECT <= FREE_VALUES ? 0 : JsonValues.count(body, VALUES_PER_OBJECT);
+        // An object takes at least two bytes.
+        long count = body.size() * (long) VALUES_PER_OBJECT / 2 <= FREE_VALUES
+                ? 0
+                : JsonValues.count(body, VALUES_PER_OBJECT);
         if (count <= FREE_VALUES) {
             return work.get();
         }
