@@ -30,6 +30,7 @@ import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Builds the SDK's clients. Each choice is explicit, because the SDK would take it from the environment or from {@code ~/.aws}. */
@@ -46,6 +47,8 @@ final class S3Clients {
         ProfileFile noProfiles = ProfileFile.aggregator().build();
         return S3Client.builder()
                 .httpClient(http)
+                // Older servers demand an MD5 of the keys of DeleteObjects.
+                .addPlugin(LegacyMd5Plugin.create())
                 .credentialsProvider(credentials)
                 .endpointOverride(where.endpoint())
                 .region(Region.of(where.region()))

@@ -9,17 +9,22 @@ import io.ottla.tier.store.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
+import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 
 /**
@@ -27,6 +32,8 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
  * No thread is interrupted.
  */
 public final class S3Store implements ObjectStore {
+    private static final int KEYS_AT_ONCE = 1_000;
+
     private final S3Settings where;
     private final Exchanges exchanges;
     private final S3Client client;
@@ -187,6 +194,47 @@ public final class S3Store implements ObjectStore {
             if (failure.kind() != Kind.MISSING) {
                 throw failure;
             }
+        }
+    }
+
+    /** Servers that refuse DeleteObjects get a request for each key, and so do the keys that it has failed for. Those name the cause. */
+    @Override
+    public void deleteAll(List<String> keys) throws IOException {
+        for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
+            for (String left : deleteTogether(keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE)))) {
+                delete(left);
+            }
+        }
+    }
+
+    /** Returns the keys that the server has not reported as deleted. */
+    private List<String> deleteTogether(List<String> keys) throws StoreException {
+        if (keys.size() == 1) {
+            return keys;
+        }
+        List<ObjectIdentifier> objects = new ArrayList<>();
+        for (String key : keys) {
+            objects.add(ObjectIdentifier.builder().key(where.object(key)).build());
+        }
+        DeleteObjectsRequest request = DeleteObjectsRequest.builder()
+                .bucket(where.bucket())
+                .delete(all -> all.objects(objects))
+                .build();
+        try {
+            Set<String> deleted =
+                    call(new Failures(where, "delete", keys.get(0)), () -> client.deleteObjects(request))
+                            .deleted()
+                            .stream()
+                            .map(DeletedObject::key)
+                            .collect(Collectors.toSet());
+            return keys.stream()
+                    .filter(key -> !deleted.contains(where.prefix() + key))
+                    .toList();
+        } catch (StoreException failure) {
+            if (failure.kind() == Kind.THROTTLED || failure.kind() == Kind.UNAVAILABLE) {
+                throw failure;
+            }
+            return keys;
         }
     }
 

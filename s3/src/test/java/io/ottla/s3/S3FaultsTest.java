@@ -140,6 +140,32 @@ class S3FaultsTest {
         assertFails(() -> store.list("a", object -> {}), Kind.REFUSED, "does not answer like an S3 server");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "200, <DeleteResult><Deleted><Key>a</Key></Deleted><Deleted><Key>b</Key></Deleted></DeleteResult>, 1",
+        "200, <DeleteResult><Deleted><Key>a</Key></Deleted><Error><Key>b</Key></Error></DeleteResult>, 2",
+        "501, <Error><Code>NotImplemented</Code></Error>, 3"
+    })
+    void keysThatOneRequestHasNotDeletedGetRequestsOfTheirOwn(int status, String body, int requests)
+            throws IOException {
+        plain.handler = exchange -> {
+            String asked = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            if (asked.isEmpty()) {
+                exchange.sendResponseHeaders(204, -1);
+            } else {
+                String prefix = asked.replaceAll("(?s).*<Key>(.*?)a</Key>.*", "$1");
+                byte[] answer = body.replace("<Key>", "<Key>" + prefix).getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(status, answer.length);
+                exchange.getResponseBody().write(answer);
+            }
+            exchange.close();
+        };
+
+        open(plain).deleteAll(List.of("a", "b"));
+
+        assertThat(plain.requests).hasValue(requests);
+    }
+
     @Test
     void aListThatNeverContinuesEnds() throws IOException {
         plain.answer(

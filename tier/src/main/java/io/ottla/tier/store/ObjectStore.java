@@ -30,6 +30,13 @@ public interface ObjectStore extends AutoCloseable {
     /** Deletes an object. One that does not exist counts as deleted. */
     void delete(String key) throws IOException;
 
+    /** Deletes objects in any order, with as few requests as the store allows. After a failure, some may be gone. */
+    default void deleteAll(List<String> keys) throws IOException {
+        for (String key : keys) {
+            delete(key);
+        }
+    }
+
     @Override
     void close();
 }

@@ -101,6 +101,11 @@ public record PatientStore(ObjectStore store, PatientStore.Pause pause) implemen
         patiently(delivered -> store.delete(key));
     }
 
+    @Override
+    public void deleteAll(List<String> keys) throws IOException {
+        patiently(delivered -> store.deleteAll(keys));
+    }
+
     /** The store is the node's, and stays open. */
     @Override
     public void close() {}

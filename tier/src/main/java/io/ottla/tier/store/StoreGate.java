@@ -23,6 +23,9 @@ public final class StoreGate implements AutoCloseable {
     /** Smaller objects, such as manifests, never wait for the uploads of larger ones. */
     private static final long LARGE_BYTES = 256 << 10;
 
+    /** The most that S3 deletes in one request. */
+    private static final int KEYS_AT_ONCE = 1_000;
+
     private static final int FIRST_UPLOADS = 4;
 
     /** More uploads begin only while each takes at most so long. */
@@ -98,6 +101,14 @@ public final class StoreGate implements AutoCloseable {
             @Override
             public void delete(String key) throws IOException {
                 pass("delete", priority, 0, open -> open.delete(key));
+            }
+
+            @Override
+            public void deleteAll(List<String> keys) throws IOException {
+                for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
+                    List<String> some = keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE));
+                    pass("delete", priority, 0, open -> open.deleteAll(some));
+                }
             }
 
             @Override

@@ -267,4 +267,19 @@ public abstract class ObjectStoreContract {
             }
         }
     }
+
+    @Test
+    void deletesMoreKeysAtOnceThanOneRequestTakes() throws IOException {
+        List<String> keys =
+                IntStream.range(0, 1_100).mapToObj(number -> "bulk/" + number).toList();
+        for (String key : List.of("bulk/0", "bulk/999", "bulk/1099", "bulk/stays")) {
+            store().put(key, Content.of(new byte[1]));
+        }
+
+        store().deleteAll(keys);
+
+        List<String> left = new ArrayList<>();
+        store().list("bulk", object -> left.add(object.key()));
+        assertThat(left).containsExactly("bulk/stays");
+    }
 }
