@@ -5,6 +5,7 @@ import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.saved.StatePart;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -37,12 +39,10 @@ record ClusterRestore(
 
     /** Tells which clusters have a folder in the store. */
     static void listClusters(Job job, ObjectStore store, Keys own) throws IOException {
-        Restorer restorer = new Restorer(store);
+        Restorer restorer =
+                new Restorer(store, SideBySide.ofNode(), found -> found, (folder, why) -> {}, (folder, why) -> {});
         for (String id : restorer.clusters()) {
-            int topics = 0;
-            for (String folder : restorer.folders(new Keys(id))) {
-                topics += Purge.isMarked(store, folder) ? 0 : 1;
-            }
+            int topics = restorer.undeleted(restorer.folders(new Keys(id))).size();
             String state = new SavedStates(store, new Keys(id))
                     .newest(note -> job.note("cluster", id, note))
                     .map(index -> "state saved at " + Instant.ofEpochMilli(index.savedMs()))
@@ -69,6 +69,8 @@ record ClusterRestore(
         Optional<StateIndex> index =
                 states.newestExcept(context.image().tiers().storeId().orElse(""), note -> job.note("state", "", note));
         Map<String, StatePart.Tiered> saved = states.tieredTopics(index);
+        RestorePoint point =
+                RestorePoint.of(states, context.image().tiers().storeId().orElse(""));
         Shortfall shortfall = new Shortfall(saved, acceptsLoss);
         Map<TopicPartition, Long> ends = new HashMap<>();
         Set<String> folders = new HashSet<>();
@@ -104,7 +106,7 @@ record ClusterRestore(
             return;
         }
         for (FoundTopic one : found) {
-            if (topics.restore(one, takeOver, shortfall)) {
+            if (topics.restore(point.withAdopted(one), takeOver, shortfall, point)) {
                 folders.add(one.folder());
                 one.partitions()
                         .forEach(partition -> ends.put(
@@ -122,7 +124,7 @@ record ClusterRestore(
             if (index.isPresent()) {
                 OffsetRestore offsets =
                         new OffsetRestore(admin, job, ends, id -> folders.contains(lost.topic(id)), topic);
-                restoreState(job, admin, states, index.get(), offsets);
+                restoreState(job, admin, states, index.get(), offsets, point.rewinding(job, ends, folders));
             }
         }
     }
@@ -158,7 +160,13 @@ record ClusterRestore(
         return names;
     }
 
-    private void restoreState(Job job, Admin admin, SavedStates states, StateIndex index, OffsetRestore offsets)
+    private void restoreState(
+            Job job,
+            Admin admin,
+            SavedStates states,
+            StateIndex index,
+            OffsetRestore offsets,
+            UnaryOperator<StatePart.Group> rewinding)
             throws IOException {
         LostTopics lost = LostTopics.of(states, index);
         states.visit(
@@ -167,7 +175,7 @@ record ClusterRestore(
                 part -> part.groups().forEach(group -> {
                     Set<String> changelogs = lost.changelogsByGroup().getOrDefault(group.name(), Set.of());
                     if (changelogs.isEmpty() || allOffsets) {
-                        offsets.restore(group);
+                        offsets.restore(rewinding.apply(group));
                     } else if (group.offsets().stream()
                             .anyMatch(one -> topic.map(one.topic()::equals).orElse(true))) {
                         job.skip(

@@ -54,13 +54,14 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
             job.requireCaller();
             LockSupport.parkNanos(PAUSE.toNanos());
         }
-        for (TopicImage one : topics) {
-            if (TierContext.partitions(one).stream()
-                            .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE))
-                    && isWhole(job, store, keys, one)) {
-                job.did("topic", one.name(), "the store has all records from before this command");
-            }
-        }
+        List<TopicImage> stored = topics.stream()
+                .filter(one -> TierContext.partitions(one).stream()
+                        .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE)))
+                .toList();
+        Map<TopicIdPartition, PartitionCheck> checks = context.check(stored, job, store, false);
+        stored.stream()
+                .filter(one -> isWhole(job, checks, one))
+                .forEach(one -> job.did("topic", one.name(), "the store has all records from before this command"));
         MetadataImage image = context.image();
         long untiered = image.topics().all().stream()
                 .filter(one -> StateSaver.isLostWithTheCluster(image, one))
@@ -73,15 +74,13 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
     }
 
     /** A pointer says what was put. Only a listing shows what is there. */
-    private boolean isWhole(Job job, ObjectStore store, Keys keys, TopicImage one) throws IOException {
+    private static boolean isWhole(Job job, Map<TopicIdPartition, PartitionCheck> checks, TopicImage one) {
         boolean whole = true;
         for (TopicIdPartition id : TierContext.partitions(one)) {
-            for (String fault : PartitionCheck.run(store, keys, id, () -> context.pointer(id), false)
-                    .faults()) {
+            for (String fault : Objects.requireNonNull(checks.get(id)).faults()) {
                 job.fail("partition", id.topicPartition().toString(), fault);
                 whole = false;
             }
-            job.sawPartition();
         }
         return whole;
     }

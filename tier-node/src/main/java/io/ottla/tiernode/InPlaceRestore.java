@@ -4,6 +4,7 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.limits.Capability;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
@@ -17,6 +18,7 @@ import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,15 +38,21 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                 .filter(row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
                 .collect(Collectors.toMap(row -> new TopicPartition(row.topic(), row.partition()), row -> row));
         List<TopicImage> known = context.tieredTopics(topic);
+        Map<TopicIdPartition, FoundPartition> inStore = TierContext.lookAt(
+                known,
+                job,
+                id -> restorer.partition(keys.partition(id), id.partition()).outline());
         for (TopicImage one : known) {
+            if (topics.hasOtherOwner(one)) {
+                continue;
+            }
             if (Purge.isMarked(store, keys.topic(one.id()))) {
                 job.fail("topic", one.name(), "the store says that it was deleted; delete it here too");
                 continue;
             }
             boolean fits = true;
             for (TopicIdPartition id : TierContext.partitions(one)) {
-                FoundPartition found = restorer.partition(keys.partition(id), id.partition());
-                job.sawPartition();
+                FoundPartition found = Objects.requireNonNull(inStore.get(id));
                 fits &= !adopt(topics, id, found, Optional.ofNullable(refusing.get(id.topicPartition())));
             }
             if (store.folders(keys.topic(one.id()))
@@ -60,8 +68,9 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
         List<FoundTopic> forgotten = restorer.topics(
                 restorer.unknownFolders(keys, () -> context.image().tiers()),
                 name -> topic.map(name::equals).orElse(true));
+        RestorePoint point = RestorePoint.of(new SavedStates(store, keys), "");
         for (FoundTopic one : forgotten) {
-            topics.restore(one, true, Shortfall.withoutState(acceptsLoss));
+            topics.restore(point.withAdopted(one), true, Shortfall.withoutState(acceptsLoss), point);
         }
         if (job.hasChanges() && !context.hasRepairLevel()) {
             job.note(
@@ -69,19 +78,26 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                     "",
                     "restart the brokers afterwards, one by one: until then one of version 0.2.0 may hand out producer ids a second time");
         }
-        restoreSchemas(job, new SavedStates(store, keys));
+        restoreSchemas(topics, new SavedStates(store, keys));
         if (topic.isPresent() && known.isEmpty() && forgotten.isEmpty()) {
             job.fail("topic", topic.get(), "it is not tiered, and the store has nothing of it");
         }
     }
 
-    private void restoreSchemas(Job job, SavedStates states) throws IOException {
+    private void restoreSchemas(TopicRestore topics, SavedStates states) throws IOException {
+        Job job = topics.job();
         try (Admin admin = context.openAdmin(job)) {
             SavedSchemas registry = new SavedSchemas(context, admin);
             boolean forgot = topic.isEmpty()
                     && new LaterSchemas(registry, states, job)
                             .restore(context.image().tiers().storeId().orElseThrow(), acceptsLoss);
             if (forgot || job.hasChanges()) {
+                if (job.executes && context.image().allows(Capability.RESTORE_ORIGINS)) {
+                    topics.ask(
+                            "cluster",
+                            "",
+                            new TierChange.SkipAhead(context.broker().clock().millis()));
+                }
                 registry.skipIds(job, states, states.newest(note -> job.note("state", "", note)), true);
             }
         }

@@ -1,9 +1,12 @@
 package io.ottla.tiernode;
 
+import static io.ottla.clients.KafkaResults.result;
+
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.state.Finding;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
@@ -21,11 +24,16 @@ import io.ottla.tier.saved.StateWriter;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -41,6 +49,7 @@ final class StateSaver implements WarningSource {
     /** Before a broker's first attempt, and after one that has failed. */
     private static final long SOON_MS = 30_000;
 
+    private static final int LOG_ENDS_WITHIN_MS = 10_000;
     private static final long HANGS_AFTER_MS = 5 * 60_000;
 
     /** Changes of the registry make saves take at most about a tenth of the time. */
@@ -115,10 +124,23 @@ final class StateSaver implements WarningSource {
                     SavedGroups.requireCoordinators(context.image());
                     schemas = new SavedSchemas(context, admin).save(writer);
                     new AccessRules(admin).save(writer);
+                    saveTopics(context, admin, writer);
                 } catch (KafkaException | IllegalStateException | UncheckedIOException failure) {
                     throw new IOException(TierContext.reason(failure), failure);
                 }
-                saveTopics(context.image(), writer);
+            }
+
+            @Override
+            public boolean isStored(StateIndex earlier) throws IOException {
+                return states.tieredTopics(Optional.of(earlier)).values().stream()
+                        .allMatch(saved -> {
+                            Optional<TopicImage> topic =
+                                    context.image().topics().topic(saved.id()).filter(one -> copies(context, one));
+                            return topic.stream()
+                                    .flatMap(one -> TierContext.partitions(one).stream())
+                                    .allMatch(id -> saved.isWithin(
+                                            id.partition(), context.pointer(id).next()));
+                        });
             }
 
             @Override
@@ -129,7 +151,21 @@ final class StateSaver implements WarningSource {
         return states.save(context.image().tiers().storeId().orElseThrow(), System.currentTimeMillis(), source);
     }
 
-    private static void saveTopics(MetadataImage image, StateWriter writer) throws IOException {
+    private static boolean copies(TierContext context, TopicImage topic) {
+        return context.image().tiers().topic(topic.id()).enabled()
+                && context.logConfig(topic).tier().copies();
+    }
+
+    private static void saveTopics(TierContext context, Admin admin, StateWriter writer) throws IOException {
+        MetadataImage image = context.image();
+        Map<TopicPartition, OffsetSpec> led = new HashMap<>();
+        image.topics().all().stream()
+                .filter(topic -> copies(context, topic))
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(PartitionImage::hasLeader)
+                        .forEach(one ->
+                                led.put(new TopicPartition(topic.name(), one.partition()), OffsetSpec.latest())));
+        ListOffsetsResult logEnds = admin.listOffsets(led, new ListOffsetsOptions().timeoutMs(LOG_ENDS_WITHIN_MS));
         for (TopicImage topic : image.topics().all()) {
             TieredTopic tiered = image.tiers().topic(topic.id());
             if (tiered.enabled()) {
@@ -141,10 +177,23 @@ final class StateSaver implements WarningSource {
                         topic.id(),
                         pointers.stream().map(TierPointer::start).toList(),
                         pointers.stream().map(TierPointer::end).toList(),
-                        tiered.adopted()));
+                        tiered.adopted(),
+                        TierContext.partitions(topic).stream()
+                                .filter(id -> copies(context, topic))
+                                .map(id -> logEnd(logEnds, id.topicPartition()))
+                                .toList()));
             } else if (isLostWithTheCluster(image, topic)) {
                 writer.addUntiered(topic.name());
             }
+        }
+    }
+
+    /** An end that is not known counts as one that the store never reaches. */
+    private static long logEnd(ListOffsetsResult logEnds, TopicPartition partition) {
+        try {
+            return result(logEnds.partitionResult(partition)).offset();
+        } catch (KafkaException | IllegalArgumentException withoutLeader) {
+            return Long.MAX_VALUE;
         }
     }
 

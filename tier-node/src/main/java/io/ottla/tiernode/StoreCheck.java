@@ -6,6 +6,9 @@ import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
@@ -21,14 +24,12 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
-        int hidden = 0;
-        for (TopicImage one : context.tieredTopics(topic)) {
-            if (visible.test(one.name())) {
-                check(job, store, keys, one);
-            } else {
-                hidden++;
-            }
-        }
+        List<TopicImage> all = context.tieredTopics(topic);
+        List<TopicImage> shown =
+                all.stream().filter(one -> visible.test(one.name())).toList();
+        Map<TopicIdPartition, PartitionCheck> checks = context.check(shown, job, store, records);
+        shown.forEach(one -> tell(job, checks, one));
+        int hidden = all.size() - shown.size();
         if (hidden > 0) {
             job.skip("topics", "", "you may not describe " + Job.count(hidden, "tiered topic"));
         }
@@ -44,13 +45,12 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
         }
     }
 
-    private void check(Job job, ObjectStore store, Keys keys, TopicImage one) throws IOException {
+    private void tell(Job job, Map<TopicIdPartition, PartitionCheck> checks, TopicImage one) {
         long bytes = 0;
         long unnamed = 0;
         boolean whole = true;
         for (TopicIdPartition id : TierContext.partitions(one)) {
-            PartitionCheck check = PartitionCheck.run(store, keys, id, () -> context.pointer(id), records);
-            job.sawPartition();
+            PartitionCheck check = Objects.requireNonNull(checks.get(id));
             if (!context.image().tiers().topic(one.id()).enabled()) {
                 job.skip("topic", one.name(), "it was deleted or switched off meanwhile");
                 return;

@@ -12,6 +12,7 @@ import io.ottla.tier.restore.PartitionRepair;
 import io.ottla.tier.restore.RepairPlan;
 import io.ottla.tier.restore.RepairedManifest;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
@@ -49,6 +50,9 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
             return;
         }
         for (TopicImage topic : context.tieredTopics(wish.topic())) {
+            if (topics.hasOtherOwner(topic)) {
+                continue;
+            }
             boolean whole = true;
             for (TopicIdPartition id : TierContext.partitions(topic)) {
                 whole &= !repairOwn(topics, keys, topic, id);
@@ -145,6 +149,7 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         Job job = topics.job();
         Restorer restorer = new Restorer(
                 topics.store(),
+                SideBySide.ofNode(),
                 FoundPartition::outline,
                 (folder, why) -> {},
                 (folder, why) -> job.add(

@@ -14,15 +14,20 @@ import io.ottla.protocol.Broker;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.restore.SideBySide;
+import io.ottla.tier.store.ObjectStore;
 import io.ottla.web.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicIdPartition;
@@ -82,6 +87,28 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
         return topic.partitions().stream()
                 .map(one -> new TopicIdPartition(topic.id(), one.partition(), topic.name()))
                 .toList();
+    }
+
+    /** Looks at all partitions of these topics side by side, and counts them for the job. */
+    static <R> Map<TopicIdPartition, R> lookAt(
+            List<TopicImage> topics, Job job, SideBySide.Look<TopicIdPartition, R> look) throws IOException {
+        List<TopicIdPartition> ids =
+                topics.stream().flatMap(topic -> partitions(topic).stream()).toList();
+        return SideBySide.ofNode()
+                .all(ids, id -> {
+                    R found = look.at(id);
+                    job.sawPartition();
+                    return Map.entry(id, found);
+                })
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Compares the partitions of these topics with their objects. */
+    Map<TopicIdPartition, PartitionCheck> check(List<TopicImage> topics, Job job, ObjectStore store, boolean records)
+            throws IOException {
+        Keys keys = new Keys(node.clusterId());
+        return lookAt(topics, job, id -> PartitionCheck.run(store, keys, id, () -> pointer(id), records));
     }
 
     /** The live broker with the lowest id among those for which the store works, or else that have found it. */

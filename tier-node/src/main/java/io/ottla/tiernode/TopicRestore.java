@@ -9,13 +9,14 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.Indexes;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
@@ -27,6 +28,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
     Restorer restorer(boolean ofAllTopics) {
         return new Restorer(
                 store,
+                SideBySide.ofNode(),
                 found -> {
                     job.sawPartition();
                     return found.outline();
@@ -37,7 +39,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
     }
 
     /** Whether the cluster has the topic's records afterwards, or would have them. */
-    boolean restore(FoundTopic topic, boolean takeOver, Shortfall shortfall) throws IOException {
+    boolean restore(FoundTopic topic, boolean takeOver, Shortfall shortfall, RestorePoint point) throws IOException {
         Optional<TopicImage> existing = context.image().topics().topic(topic.name());
         if (existing.isPresent()) {
             return acceptExisting(topic, existing.get(), takeOver);
@@ -52,7 +54,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
             return false;
         }
         if (job.executes && takeOver) {
-            topic.markTakenOver(store);
+            topic.markTakenOver(store, context.node().clusterId());
         }
         MetadataImage image = context.image();
         int wanted = topic.newest().topic().replicationFactor();
@@ -68,11 +70,10 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 topic.name(),
                 Job.count(topic.partitions().size(), "partition") + ", " + Job.count(offsets, "offset")
                         + (takeOver ? "; this cluster owns its objects" : ""));
-        job.note(
-                "topic",
-                topic.name(),
-                "it was last copied at " + Instant.ofEpochMilli(topic.newest().writtenMs())
-                        + "; what the store lacked then, or came later, is lost");
+        job.note("topic", topic.name(), "it is whole up to " + point.wholeUntil(topic) + "; later records may be lost");
+        if (!topic.needs().isEmpty()) {
+            job.note("topic", topic.name(), "it also needs the folders " + String.join(", ", topic.needs()));
+        }
         warnOfExpiry(topic);
         if (replicas < wanted) {
             job.note(
@@ -149,8 +150,10 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         return true;
     }
 
+    /** Whether the topic was restored from the found one. Without a stored origin, only versions, offsets and epochs tell. */
     static boolean continues(TopicImage existing, TieredTopic tiered, FoundTopic found) {
-        return found.partitions().stream().allMatch(one -> continues(existing, tiered, one));
+        return (tiered.origin().isEmpty() || tiered.origin().contains(found.folder()))
+                && found.partitions().stream().allMatch(one -> continues(existing, tiered, one));
     }
 
     /** A restore begins a pointer's history, and leaves it and the leader epoch above all that it has found. */
@@ -162,6 +165,14 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 && existing.partition(found.partition())
                         .filter(one -> one.leaderEpoch() > found.highestEpoch())
                         .isPresent();
+    }
+
+    /** Whether another cluster has taken a topic of this one over; the job is told so. */
+    boolean hasOtherOwner(TopicImage topic) throws IOException {
+        Optional<String> why =
+                Indexes.uncached(store).otherOwner(new Keys(context.node().clusterId()).topic(topic.id()));
+        why.ifPresent(text -> job.fail("topic", topic.name(), text));
+        return why.isPresent();
     }
 
     /** Whether the controller has made the change; if not, the job has the reason. */

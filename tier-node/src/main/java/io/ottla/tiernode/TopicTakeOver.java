@@ -8,6 +8,7 @@ import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Inheritance;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
 import io.ottla.tier.store.ObjectStore;
@@ -59,11 +60,14 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
             job.fail(
                     "cluster", from, "the store has no such cluster or topic; 'ottla tier restore' lists its clusters");
         }
+        RestorePoint point = RestorePoint.of(
+                new SavedStates(store, new Keys(from)),
+                context.image().tiers().storeId().orElse(""));
         for (FoundTopic one : found) {
             Optional<TopicImage> existing =
                     context.tieredTopics(Optional.of(one.name())).stream().findAny();
             if (existing.isPresent()) {
-                take(topics, one, existing.get());
+                take(topics, point.withAdopted(one), existing.get());
             } else {
                 job.skip(
                         "topic",
@@ -71,6 +75,10 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
                         "this cluster has no such tiered topic. Its folder " + one.folder()
                                 + " stays; delete that when nothing needs it");
             }
+        }
+        if (job.executes) {
+            // A quiet topic gets no new manifest, so only the state tells a later restore what it owns.
+            StateSaver.save(context, store, keys);
         }
     }
 
@@ -97,8 +105,12 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
             return;
         }
         long expiredBytes = 0;
+        List<Inheritance> inheritances = SideBySide.ofNode()
+                .all(
+                        found.partitions(),
+                        old -> Inheritance.of(topics.store(), tiered.pointer(old.partition()), old.pointer()));
         for (FoundPartition old : found.partitions()) {
-            Inheritance inheritance = Inheritance.of(topics.store(), tiered.pointer(old.partition()), old.pointer());
+            Inheritance inheritance = inheritances.get(old.partition());
             if (inheritance.unrestored().isPresent()) {
                 job.fail(
                         "partition",
@@ -111,7 +123,7 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
             expiredBytes += inheritance.expiredBytes();
         }
         if (job.executes) {
-            found.markTakenOver(topics.store());
+            found.markTakenOver(topics.store(), topics.context().node().clusterId());
         }
         if (!job.executes
                 || topics.ask("topic", found.name(), new TierChange.TakeOver(existing.id(), found.folders()))) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.ottla.actors.metadata.tier.TierPointer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
@@ -16,6 +17,7 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierChange.ReportStore.class, name = "report"),
     @JsonSubTypes.Type(value = TierChange.RemoveTombstone.class, name = "purged"),
     @JsonSubTypes.Type(value = TierChange.Restore.class, name = "restore"),
+    @JsonSubTypes.Type(value = TierChange.SkipAhead.class, name = "skip"),
     @JsonSubTypes.Type(value = TierChange.Adopt.class, name = "adopt"),
     @JsonSubTypes.Type(value = TierChange.ReportOutage.class, name = "outage"),
     @JsonSubTypes.Type(value = TierChange.TakeOver.class, name = "take-over"),
@@ -44,9 +46,23 @@ public sealed interface TierChange {
      * @param pointers one for each partition
      * @param highestEpoch the greatest leader epoch in the manifests
      * @param adopted the topic folders to take over
+     * @param origin the topic folders that it comes from
      */
-    record Restore(Controller.NewTopic topic, List<TierPointer> pointers, int highestEpoch, List<String> adopted)
-            implements TierChange {}
+    record Restore(
+            Controller.NewTopic topic,
+            List<TierPointer> pointers,
+            int highestEpoch,
+            List<String> adopted,
+            List<String> origin)
+            implements TierChange {
+        /** Versions before 0.4.0 send no origin. */
+        public Restore {
+            origin = Objects.requireNonNullElse(origin, List.of());
+        }
+    }
+
+    /** Skips the ids and epochs that the metadata has forgotten, as a recovery does (safety rule D1). From level 5. */
+    record SkipAhead(long nowMs) implements TierChange {}
 
     /** Moves a pointer from this version to a newer manifest that the store has (safety rule T13). */
     record Adopt(Uuid topicId, int partition, long version, TierPointer found, int highestEpoch)

@@ -189,6 +189,9 @@ final class LocalReplicas {
                 events,
                 (topic, partition) -> byTopic.getOrDefault(topic, Map.of()).containsKey(partition));
         changes.deleted().forEach(id -> remove(id, false));
+        if (events.stream().anyMatch(MetadataEvent.LeaderEpochsSkipped.class::isInstance)) {
+            changes.touched().addAll(byTopic.keySet());
+        }
         changes.touched().forEach(id -> image.topics().topic(id).ifPresent(topic -> apply(image, topic, false)));
         if (changes.configuresAll()) {
             image.topics().all().forEach(topic -> configure(image, topic));

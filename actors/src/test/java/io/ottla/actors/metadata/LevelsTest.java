@@ -140,6 +140,8 @@ class LevelsTest {
             case USER_RECEIPTS -> "[receipts](security/tokens.md#where-groups-apply) that outlast a change of groups";
             case LEADER_STREAMS -> "several [streams to each leader](internals/threads.md), after a restart";
             case WRITE_AHEAD_LANES -> "a write-ahead log on several threads";
+            case RESTORE_ORIGINS ->
+                "the origin of a restored topic, and new leader epochs after `tier restore --in-place`";
         };
     }
 }

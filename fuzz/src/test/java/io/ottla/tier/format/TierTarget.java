@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -38,7 +39,7 @@ public final class TierTarget implements FuzzTarget {
                     List.of(new Summary.Chunk(0, new BatchRange(0, 10, 0, 4096, 99, 7))),
                     List.of(new AbortedTransaction(1, 2, 3, 4)),
                     new byte[] {1, 2, 3}),
-            new TakeOver(List.of(3L, 0L)));
+            new TakeOver(List.of(3L, 0L), Optional.of("owner")));
 
     @Override
     public List<byte[]> seeds() throws IOException {

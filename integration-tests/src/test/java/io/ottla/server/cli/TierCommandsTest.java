@@ -102,7 +102,7 @@ class TierCommandsTest {
             assertThat(operator.tier(2, 0, restore))
                     .contains(
                             "planned topic events: 1 partition, 3000 offsets",
-                            "topic events: it was last copied at 2",
+                            "topic events: it is whole up to 2",
                             "connect c: its connectors and their source offsets are lost",
                             "planned ACLs: 1 ACL",
                             "Nothing was changed");

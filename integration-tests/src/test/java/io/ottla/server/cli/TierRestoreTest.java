@@ -19,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -135,6 +137,134 @@ class TierRestoreTest {
             assertThat(files(topic.resolve("0"), "")).isEqualTo(late);
             assertThat(operator.tier(1, 0, restore + " --accept-loss")).contains("restored topic events");
             assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_000));
+        }
+    }
+
+    @Test
+    void aJobRepeatsTheInputWhoseOutputIsLost() throws Exception {
+        String restore;
+        Instant afterFirstLoss;
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            restore = "restore --execute --from "
+                    + admin.describeCluster().clusterId().get();
+            Operator operator = new Operator(cluster);
+            TieredTopic orders = TieredTopic.create(cluster, admin, "orders", List.of(1));
+            TieredTopic invoices = TieredTopic.create(cluster, admin, "invoices", List.of(1));
+            for (int end = 100; end <= 700; end += 100) {
+                orders.write(end - 100, end);
+                invoices.write(end - 100, end);
+                admin.alterConsumerGroupOffsets("job", Map.of(orders.partition(), new OffsetAndMetadata(end)))
+                        .all()
+                        .get();
+                operator.tier(1, 0, end <= 200 ? "flush" : "flush --topic orders");
+            }
+            afterFirstLoss = Instant.ofEpochMilli(timestampOf(invoices, 300));
+            // A new manifest copies nothing.
+            List<Path> before = files(invoices.folderIn(store()).resolve("0/m"), "");
+            invoices.deleteBefore(1);
+            await().atMost(PATIENCE)
+                    .until(() ->
+                            !before.containsAll(files(invoices.folderIn(store()).resolve("0/m"), "")));
+        }
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            String said = new Operator(cluster).tier(1, 0, restore);
+
+            assertThat(new TieredTopic(cluster, admin, "invoices").readFrom(1)).isEqualTo(numbers(1, 200));
+            assertThat(admin.listConsumerGroupOffsets("job")
+                            .partitionsToOffsetAndMetadata()
+                            .get()
+                            .values())
+                    .extracting(OffsetAndMetadata::offset)
+                    .containsExactly(200L);
+            assertThat(said).contains("They repeat work, and skip none");
+            assertThat(Instant.parse(said.replaceAll("(?s).*invoices: it is whole up to ([^;]+);.*", "$1")))
+                    .isBefore(afterFirstLoss);
+        }
+    }
+
+    private static long timestampOf(TieredTopic topic, long offset) {
+        try (var consumer = topic.consumerAt(offset, Map.of())) {
+            return consumer.poll(PATIENCE).iterator().next().timestamp();
+        }
+    }
+
+    @Test
+    void onlyTheOwnerOfAFolderDeletesFromIt() throws Exception {
+        try (OttlaCluster old = nodes().start();
+                Admin ofOld = admin(old)) {
+            String oldId = ofOld.describeCluster().clusterId().get();
+            List<Path> taken = new ArrayList<>();
+            for (String name : List.of("ledger", "switched")) {
+                taken.add(TieredTopic.create(old, ofOld, name, List.of(1), "file.delete.delay.ms=1")
+                        .write(0, 2_000)
+                        .flushToStore()
+                        .folderIn(store()));
+            }
+            old.stopBroker(1);
+            String strangerId;
+            Path ofStranger;
+            try (OttlaCluster stranger = nodes().start();
+                    Admin admin = admin(stranger)) {
+                strangerId = admin.describeCluster().clusterId().get();
+                ofStranger = TieredTopic.create(stranger, admin, "ledger", List.of(1))
+                        .write(0, 10)
+                        .flushToStore()
+                        .folderIn(store());
+            }
+
+            String secondId;
+            try (OttlaCluster second = nodes().start();
+                    Admin admin = admin(second)) {
+                secondId = admin.describeCluster().clusterId().get();
+                Operator operator = new Operator(second);
+                operator.tier(1, 0, "restore --execute --from " + oldId);
+                TieredTopic ledger = new TieredTopic(second, admin, "ledger");
+                ledger.deleteBefore(100);
+                ledger.write(2_000, 2_010).flushToStore();
+                assertThat(operator.tier(1, 1, "take-over --execute --stopped --from " + strangerId))
+                        .contains("ledger: it was not restored from that cluster");
+                assertThat(files(ofStranger, "taken-over")).isEmpty();
+                operator.tier(1, 0, "flush");
+                operator.tier(1, 0, "take-over --execute --stopped --from " + oldId);
+
+                old.startBroker(1);
+                Operator ofTheOld = new Operator(old);
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(ofTheOld.tier(1, 0, "status"))
+                                .contains("the cluster " + secondId + " has taken"));
+                assertThat(ofTheOld.tier(1, 1, "repair --execute --accept-loss"))
+                        .contains(secondId);
+                new TieredTopic(old, ofOld, "switched")
+                        .set(
+                                "remote.storage.enable=false",
+                                "remote.log.delete.on.disable=true",
+                                "local.retention.bytes=-2");
+                ofOld.deleteTopics(List.of("ledger")).all().get();
+                // The purge of a topic that nobody has taken over shows that the others have had their turn.
+                Path own = TieredTopic.create(old, ofOld, "own", List.of(1))
+                        .write(0, 10)
+                        .flushToStore()
+                        .folderIn(store());
+                ofOld.deleteTopics(List.of("own")).all().get();
+                await().atMost(PATIENCE).until(() -> files(own, ".log").isEmpty());
+                old.stopBroker(1);
+
+                operator.tier(1, 0, "check --records");
+                assertThat(new TieredTopic(second, admin, "switched").readFrom(0))
+                        .isEqualTo(numbers(0, 2_000));
+            }
+
+            try (OttlaCluster third = nodes().start();
+                    Admin admin = admin(third)) {
+                assertThat(new Operator(third).tier(1, 0, "restore --execute --take-over --from " + secondId))
+                        .contains("switched: it also needs the folders " + oldId);
+                admin.deleteTopics(List.of("ledger", "switched")).all().get();
+                await().atMost(PATIENCE)
+                        .until(() -> taken.stream()
+                                .allMatch(one -> files(one, ".log").isEmpty()));
+            }
         }
     }
 

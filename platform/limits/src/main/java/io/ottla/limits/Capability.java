@@ -55,7 +55,9 @@ public enum Capability {
     /** A node has several fetch sessions with a leader's node. Older versions close the first when the second opens. */
     LEADER_STREAMS(5),
     /** The write-ahead log has more than two files. Older versions would not replay them. */
-    WRITE_AHEAD_LANES(5);
+    WRITE_AHEAD_LANES(5),
+    /** A restored topic stores where it came from, and a restore in place asks the controller to skip ids and epochs. */
+    RESTORE_ORIGINS(5);
 
     private final int level;
 

@@ -78,7 +78,9 @@ public enum HeapShare {
     /** The matches that one step of a search returns. */
     ONE_SEARCH_STEP(Kind.ITEM, 256),
     /** The producers that one replay of a log remembers. */
-    ONE_REPLAY(Kind.ITEM, 8);
+    ONE_REPLAY(Kind.ITEM, 8),
+    /** The listings of the partitions that one tier command looks at side by side. */
+    ONE_TIER_JOB(Kind.ITEM, 4);
 
     /** How a share draws on the account. */
     public enum Kind {

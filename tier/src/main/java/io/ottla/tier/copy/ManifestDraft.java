@@ -9,7 +9,6 @@ import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
 import io.ottla.tier.format.PageName;
 import io.ottla.tier.format.Span;
-import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Expiry;
@@ -131,9 +130,18 @@ final class ManifestDraft {
         pages.add(page);
     }
 
-    Manifest build(TopicFacts topic, List<String> adopted, long nowMs) {
+    Manifest build(Round.Task task) {
         return new Manifest(
-                topic, nowMs, start, end, List.copyOf(epochs), List.copyOf(pages), List.copyOf(entries), adopted);
+                task.topic(),
+                task.nowMs(),
+                start,
+                end,
+                epochs,
+                pages,
+                entries,
+                task.adopted(),
+                task.origin(),
+                task.log().map(Round.Source::wholeMs));
     }
 
     private boolean drop(Entry entry) {

@@ -138,10 +138,8 @@ public final class Purge {
                     some.add(object);
                 }
             });
-            for (StoredObject object : some) {
-                store.delete(object.key());
-                bytes += object.bytes();
-            }
+            store.deleteAll(some.stream().map(StoredObject::key).toList());
+            bytes += some.stream().mapToLong(StoredObject::bytes).sum();
         } while (some.size() == KEYS_AT_ONCE);
         if (kept.sum() > 0) {
             LOG.warn(

@@ -35,6 +35,7 @@ public final class Round {
      *
      * @param folder the partition's folder
      * @param adopted the topic folders of other clusters that the topic owns
+     * @param origin the topic folders that it was restored from
      * @param log empty for the round that completes a mirror's cut
      */
     public record Task(
@@ -43,6 +44,7 @@ public final class Round {
             TierPointer pointer,
             TopicFacts topic,
             List<String> adopted,
+            List<String> origin,
             Optional<Source> log,
             long nowMs) {}
 
@@ -51,8 +53,9 @@ public final class Round {
      *
      * @param due the segments to copy, all below the last stable offset
      * @param localBytes what retention counts besides the store
+     * @param wholeMs when the first record came that the store still lacks after this round; now if there is none
      */
-    public record Source(LogView view, LogConfig config, List<LocalSegment> due, long localBytes) {}
+    public record Source(LogView view, LogConfig config, List<LocalSegment> due, long localBytes, long wholeMs) {}
 
     /**
      * What all rounds of a node share.
@@ -110,7 +113,7 @@ public final class Round {
             String key = Keys.page(Keys.stem(task.folder(), stamp()));
             draft.addPage(PageName.of(page.get(), key, TierCodec.checksum(uploads.put(key, page.get()))));
         }
-        Manifest manifest = draft.build(task.topic(), task.adopted(), task.nowMs());
+        Manifest manifest = draft.build(task);
         String key = Keys.manifest(task.folder(), stamp());
         Catalog written = indexes.catalog(key, uploads.put(key, manifest), manifest);
         return draft.result(written.pointer());

@@ -13,7 +13,6 @@ import io.ottla.tier.store.StoredObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -74,7 +73,8 @@ public final class Sweep {
                         .flatMap(Stamp::of)
                         .map(this::listed),
                 key.isPresent() && isMissing(key.get()) && committed.get().version() == pointer.version(),
-                leader.get());
+                leader.get(),
+                indexes.otherOwner(folder.substring(0, folder.lastIndexOf('/'))));
     }
 
     private StoreHistory.Listed listed(Stamp stamp) {
@@ -114,9 +114,13 @@ public final class Sweep {
                                 + " A former leader did not commit it, or a copy of this cluster uses the same store and must be stopped",
                         key));
         List<StoredObject> unnamed = unnamed(pointer, named, adopted);
-        for (StoredObject object : unnamed) {
+        // Manifests go first, so that a restore finds none whose entries are gone.
+        for (boolean manifests : List.of(true, false)) {
             progress.step();
-            store.delete(object.key());
+            store.deleteAll(unnamed.stream()
+                    .map(StoredObject::key)
+                    .filter(key -> Keys.manifestStamp(key).isPresent() == manifests)
+                    .toList());
         }
         return new Result(
                 Optional.empty(),
@@ -144,7 +148,6 @@ public final class Sweep {
         return unnamed(pointer, Named.by(indexes, pointer, history()), List.of());
     }
 
-    /** The objects to delete, manifests first, so that a restore finds none whose entries are gone. */
     private List<StoredObject> unnamed(TierPointer pointer, Named named, List<String> adopted) throws IOException {
         List<StoredObject> unnamed = new ArrayList<>();
         // The pointer of a deleted topic has version 0, and says nothing of the adopted folders.
@@ -158,8 +161,6 @@ public final class Sweep {
                             .filter(stamp -> object.key().endsWith(".tmp") || !named.has(stamp))
                             .ifPresent(stamp -> unnamed.add(object)));
         }
-        unnamed.sort(
-                Comparator.comparing(object -> Keys.manifestStamp(object.key()).isEmpty()));
         return unnamed;
     }
 

@@ -1,14 +1,19 @@
 package io.ottla.tier.format;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a restore has taken over of a topic's folder. Later objects are not the new cluster's: an unfinished copy of the store has
  * brought them, or the old cluster has written them, and no manifest that was restored accounts for them (safety rule R12).
  *
  * @param versions of the restored manifest of partition n at index n; 0 without one
+ * @param owner the id of the cluster that has taken it over; versions before 0.4.0 do not say
  */
-public record TakeOver(List<Long> versions) {
+public record TakeOver(
+        List<Long> versions,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> owner) {
     public TakeOver {
         versions = List.copyOf(versions);
     }

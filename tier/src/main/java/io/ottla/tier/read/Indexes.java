@@ -112,6 +112,15 @@ public final class Indexes {
         }
     }
 
+    /** Why this cluster must change nothing in the folder of one of its topics: another has taken it over (safety rule D2). */
+    public Optional<String> otherOwner(String topicFolder) throws IOException {
+        return takeOver(topicFolder)
+                .map(taken -> taken.owner().map(id -> "the cluster " + id).orElse("another cluster")
+                        + " has taken this topic's objects over, so this cluster writes and deletes none."
+                        + " Stop this cluster. If the other one is gone and has deleted nothing, delete "
+                        + Keys.takeOver(topicFolder));
+    }
+
     private <T extends Record> T cached(String key, int checksum, Class<T> type) throws IOException {
         Optional<T> known = cache.find(key, type);
         if (known.isPresent()) {

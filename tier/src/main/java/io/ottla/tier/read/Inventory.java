@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Tells which objects of a manifest exist, from one listing of each folder. For one partition, and one thread. */
 public final class Inventory {
@@ -34,6 +36,13 @@ public final class Inventory {
             return listed;
         }
         return sizes;
+    }
+
+    /** The topic folders that it has listed so far. */
+    public Set<String> topicFolders() {
+        return folders.keySet().stream()
+                .map(folder -> folder.substring(0, Math.max(0, folder.lastIndexOf('/'))))
+                .collect(Collectors.toSet());
     }
 
     /** The first entries that lack an object or have the wrong size, in words. */

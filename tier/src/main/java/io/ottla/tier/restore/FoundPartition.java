@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the store has of one partition.
  *
  * @param pointer commits the best manifest; {@link TierPointer#NONE} without one
  * @param highestEpoch the greatest leader epoch in any of its keys and in that manifest
+ * @param needs the topic folders that have the objects of that manifest
  * @param notes what was passed over or is damaged, for the operator
  * @param state whether it can be restored; the notes say why not
  */
@@ -25,6 +27,7 @@ public record FoundPartition(
         TierPointer pointer,
         Optional<Manifest> manifest,
         int highestEpoch,
+        Set<String> needs,
         List<String> notes,
         FoundPartition.State state) {
     /** What a restore would make of the partition. */
@@ -65,6 +68,7 @@ public record FoundPartition(
                 TierPointer.NONE,
                 Optional.empty(),
                 survey.highestEpoch(),
+                Set.of(),
                 notes,
                 nothing ? State.WHOLE : State.INCOMPLETE);
     }
@@ -72,11 +76,20 @@ public record FoundPartition(
     /** Without the manifest's lists, of which those of thousands of partitions would fill the heap. */
     public FoundPartition outline() {
         Optional<Manifest> head = manifest.map(one -> new Manifest(
-                one.topic(), one.writtenMs(), one.start(), one.end(), List.of(), List.of(), List.of(), one.adopted()));
-        return new FoundPartition(partition, pointer, head, highestEpoch, notes, state);
+                one.topic(),
+                one.writtenMs(),
+                one.start(),
+                one.end(),
+                List.of(),
+                List.of(),
+                List.of(),
+                one.adopted(),
+                one.origin(),
+                Optional.of(one.wholeUntilMs())));
+        return new FoundPartition(partition, pointer, head, highestEpoch, needs, notes, state);
     }
 
-    private record Choice(Manifest manifest, TierPointer pointer, List<String> faults) {
+    private record Choice(Manifest manifest, TierPointer pointer, List<String> faults, Set<String> needs) {
         FoundPartition found(int partition, Survey survey, List<String> notes) {
             State state = faults.isEmpty() ? State.WHOLE : State.DAMAGED;
             Optional<String> newer =
@@ -92,6 +105,7 @@ public record FoundPartition(
                     pointer,
                     Optional.of(manifest),
                     Math.max(survey.highestEpoch(), manifest.lastEpoch()),
+                    needs,
                     notes,
                     state);
         }
@@ -104,7 +118,8 @@ public record FoundPartition(
         for (String key : keys.stream().sorted().toList()) {
             try {
                 Catalog catalog = indexes.catalog(key);
-                choices.add(new Choice(catalog.manifest(), catalog.pointer(), inventory.faults(catalog)));
+                choices.add(new Choice(
+                        catalog.manifest(), catalog.pointer(), inventory.faults(catalog), inventory.topicFolders()));
             } catch (StoreException failure) {
                 failure.rethrowUnlessOfObject();
                 notes.add("a manifest cannot be read: " + failure.getMessage());

@@ -12,6 +12,7 @@ import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +21,9 @@ import java.util.stream.Stream;
  * @param folder the topic's folder
  * @param newest the manifest that was written last; it has the topic's name and settings
  * @param partitions partition n at index n
+ * @param adopted the topic folders that it has taken over
  */
-public record FoundTopic(String folder, Manifest newest, List<FoundPartition> partitions) {
+public record FoundTopic(String folder, Manifest newest, List<FoundPartition> partitions, List<String> adopted) {
     /** The topic's name. */
     public String name() {
         return newest.topic().name();
@@ -35,9 +37,9 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
     }
 
     /** Puts the object that limits a take-over to what was found. It must be there before the topic is created. */
-    public void markTakenOver(ObjectStore store) throws IOException {
+    public void markTakenOver(ObjectStore store, String owner) throws IOException {
         TakeOver taken = new TakeOver(
-                partitions.stream().map(one -> one.pointer().version()).toList());
+                partitions.stream().map(one -> one.pointer().version()).toList(), Optional.of(owner));
         store.put(Keys.takeOver(folder), Content.of(TierCodec.encode(taken)));
     }
 
@@ -53,11 +55,39 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
                 new Controller.NewTopic(name(), partitions.size(), replicas, Map.of(), facts.settings()),
                 partitions.stream().map(FoundPartition::pointer).toList(),
                 partitions.stream().mapToInt(FoundPartition::highestEpoch).max().orElse(0),
-                takeOver ? folders() : List.of());
+                takeOver ? folders() : List.of(),
+                origin());
     }
 
     /** Its folder, and those that it has taken over. */
     public List<String> folders() {
-        return Stream.concat(Stream.of(folder), newest.adopted().stream()).toList();
+        return Stream.concat(Stream.of(folder), adopted.stream()).toList();
+    }
+
+    /** The same topic, known to have taken these folders over too. */
+    public FoundTopic owning(List<String> more) {
+        return new FoundTopic(
+                folder,
+                newest,
+                partitions,
+                Stream.concat(adopted.stream(), more.stream()).distinct().toList());
+    }
+
+    /** The topic folders that have its records, besides its own. */
+    public List<String> needs() {
+        return partitions.stream()
+                .flatMap(one -> one.needs().stream())
+                .filter(one -> !one.equals(folder))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The folders that a topic which is restored from this one may take over (safety rule D2). */
+    private List<String> origin() {
+        return Stream.of(folders(), needs(), newest.origin())
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 }

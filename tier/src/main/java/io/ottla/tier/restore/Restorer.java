@@ -8,8 +8,10 @@ import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,11 +23,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Finds what a store holds, with no help from the metadata. */
 public final class Restorer {
     private final Indexes indexes;
     private final ObjectStore store;
+    private final SideBySide looks;
 
     private final UnaryOperator<FoundPartition> keep;
     private final BiConsumer<String, String> passedOver;
@@ -33,21 +37,23 @@ public final class Restorer {
 
     /** Looks into this store. */
     public Restorer(ObjectStore store) {
-        this(store, found -> found, (folder, why) -> {}, (folder, why) -> {});
+        this(store, SideBySide.ONE_BY_ONE, found -> found, (folder, why) -> {}, (folder, why) -> {});
     }
 
     /**
      * Looks into this store, and tells of its way.
      *
-     * @param keep sees each partition of a topic, and returns what stays in memory of it
+     * @param keep sees each partition of a topic on any thread, and returns what stays in memory of it
      * @param passedOver gets each topic folder that is left out although it is not deleted, with the reason
      * @param unreadable gets each topic folder that has objects and no usable manifest, with the reason
      */
     public Restorer(
             ObjectStore store,
+            SideBySide looks,
             UnaryOperator<FoundPartition> keep,
             BiConsumer<String, String> passedOver,
             BiConsumer<String, String> unreadable) {
+        this.looks = looks;
         this.unreadable = unreadable;
         this.keep = keep;
         this.passedOver = passedOver;
@@ -87,24 +93,61 @@ public final class Restorer {
             known.add(own.topic(id));
             known.addAll(tombstone.adopted());
         });
-        List<String> unknown = new ArrayList<>();
-        for (String folder : listed) {
-            if (!known.contains(folder) && !Purge.isMarked(store, folder)) {
-                unknown.add(folder);
-            }
-        }
-        return unknown;
+        return undeleted(
+                listed.stream().filter(folder -> !known.contains(folder)).toList());
+    }
+
+    /** Those of these topic folders that lack the marker of a deletion. */
+    public List<String> undeleted(List<String> folders) throws IOException {
+        return looks
+                .all(folders, folder -> Purge.isMarked(store, folder) ? List.<String>of() : List.of(folder))
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** The same as {@link #topics(Keys, Predicate)}, from these folders. */
     public List<FoundTopic> topics(List<String> folders, Predicate<String> wanted) throws IOException {
+        List<Begun> begun = looks.all(undeleted(folders), folder -> begin(folder, wanted)).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        List<Map.Entry<Begun, Integer>> rest = begun.stream()
+                .flatMap(topic -> topic.unseen().stream().map(number -> Map.entry(topic, number)))
+                .toList();
+        List<FoundPartition> seen = looks.all(rest, one -> kept(one.getKey().folder(), one.getValue()));
+        for (int index = 0; index < rest.size(); index++) {
+            rest.get(index).getKey().found().put(rest.get(index).getValue(), seen.get(index));
+        }
         Map<String, FoundTopic> byName = new TreeMap<>();
-        for (String folder : folders) {
-            if (!Purge.isMarked(store, folder)) {
-                topic(folder, wanted).ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
-            }
+        for (Begun one : begun) {
+            topic(one.folder(), one.found()).ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
         }
         return List.copyOf(byName.values());
+    }
+
+    /** A topic folder of which enough partitions were seen to know its name. */
+    private record Begun(String folder, Map<Integer, FoundPartition> found, List<Integer> unseen) {}
+
+    /** Empty if the folder's topic is not wanted. */
+    private Optional<Begun> begin(String folder, Predicate<String> wanted) throws IOException {
+        Deque<Integer> numbers = store.folders(folder).stream()
+                .filter(name -> name.matches("0|[1-9]\\d{0,6}"))
+                .map(Integer::valueOf)
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        Map<Integer, FoundPartition> found = new HashMap<>();
+        Optional<Manifest> named = Optional.empty();
+        while (named.isEmpty() && !numbers.isEmpty()) {
+            FoundPartition partition = kept(folder, numbers.remove());
+            found.put(partition.partition(), partition);
+            named = partition.manifest();
+        }
+        return named.filter(one -> !wanted.test(one.topic().name())).isPresent()
+                ? Optional.empty()
+                : Optional.of(new Begun(folder, found, List.copyOf(numbers)));
+    }
+
+    private FoundPartition kept(String topicFolder, int number) throws IOException {
+        return keep.apply(partition(topicFolder + "/" + number, number));
     }
 
     private FoundTopic newer(FoundTopic one, FoundTopic other) {
@@ -113,20 +156,7 @@ public final class Restorer {
         return first ? one : other;
     }
 
-    private Optional<FoundTopic> topic(String folder, Predicate<String> wanted) throws IOException {
-        Map<Integer, FoundPartition> found = new HashMap<>();
-        for (String name : store.folders(folder)) {
-            if (name.matches("0|[1-9]\\d{0,6}")) {
-                FoundPartition partition = keep.apply(partition(folder + "/" + name, Integer.parseInt(name)));
-                if (partition
-                        .manifest()
-                        .filter(one -> !wanted.test(one.topic().name()))
-                        .isPresent()) {
-                    return Optional.empty();
-                }
-                found.put(partition.partition(), partition);
-            }
-        }
+    private Optional<FoundTopic> topic(String folder, Map<Integer, FoundPartition> found) throws IOException {
         List<Manifest> manifests =
                 found.values().stream().flatMap(one -> one.manifest().stream()).toList();
         if (manifests.isEmpty()) {
@@ -146,7 +176,10 @@ public final class Restorer {
         }
         return manifests.stream()
                 .max(Comparator.comparingLong(Manifest::writtenMs))
-                .map(newest -> new FoundTopic(folder, newest, partitions));
+                .map(newest -> new FoundTopic(folder, newest, partitions, List.of())
+                        .owning(manifests.stream()
+                                .flatMap(one -> one.adopted().stream())
+                                .toList()));
     }
 
     /** The best manifest in a partition's folder. */

@@ -37,6 +37,10 @@ public record SavedStates(ObjectStore store, Keys keys) {
     static final String INDEX = "/index";
     private static final String KEPT = "/kept";
     private static final int NEWEST = 3;
+
+    /** So many states stay behind the newest one whose records are stored. Each takes its place in turn. */
+    private static final int AWAITING_RECORDS = 12;
+
     private static final Pattern KEY = Pattern.compile("(.*/state/([^/]+)/(\\d{18})-[0-9a-f]+)/(index|kept|\\d+)");
 
     /** Gives a writer the state's entries. */
@@ -47,6 +51,11 @@ public record SavedStates(ObjectStore store, Keys keys) {
         /** Whether an earlier state has something that the cluster has forgotten. It is asked after {@link #fill}. */
         default boolean lacksPartOf(StateIndex earlier) throws IOException {
             return false;
+        }
+
+        /** Whether the store has all records that the logs had at an earlier state. A restore takes its offsets from the newest such state. */
+        default boolean isStored(StateIndex earlier) throws IOException {
+            return true;
         }
     }
 
@@ -82,7 +91,7 @@ public record SavedStates(ObjectStore store, Keys keys) {
     }
 
     /**
-     * Writes a state. It first deletes what failed attempts have left, and afterwards all but the newest few states. A state that
+     * Writes a state. It first deletes what failed attempts have left, and afterwards all but the newest few states, and those whose offsets a restore may need. A state that
      * has something which the cluster has forgotten stays (safety rule R12).
      *
      * @return whether there is such a state
@@ -111,12 +120,37 @@ public record SavedStates(ObjectStore store, Keys keys) {
         source.fill(writer);
         Set<Folder> kept = keep(own, whole, source);
         writer.finish(nowMs);
+        List<Folder> forOffsets = forOffsets(whole, source);
         for (Folder old : whole.stream().skip(NEWEST - 1).toList()) {
-            if (!kept.contains(old)) {
+            if (!kept.contains(old) && !forOffsets.contains(old)) {
                 delete(old, own.getOrDefault(old, List.of()));
             }
         }
         return !kept.isEmpty();
+    }
+
+    /** The newest state whose records are all stored, or else the oldest, and some that follow it (safety rule D3). */
+    private List<Folder> forOffsets(List<Folder> newestFirst, Source source) throws IOException {
+        int end = 0;
+        for (boolean stored = false; !stored && end < newestFirst.size(); end++) {
+            try {
+                stored = source.isStored(index(newestFirst.get(end)));
+            } catch (StoreException failure) {
+                failure.rethrowUnlessOfObject();
+            }
+        }
+        return newestFirst.subList(Math.max(0, end - 1 - AWAITING_RECORDS), end);
+    }
+
+    /** The states that are whole, newest first, without those of the cluster that has this store id. */
+    public List<StateIndex> allExcept(String storeId) throws IOException {
+        List<StateIndex> found = new ArrayList<>();
+        for (Map.Entry<Folder, List<String>> state : list().entrySet()) {
+            if (!state.getKey().storeId().equals(storeId)) {
+                whole(state.getKey(), state.getValue(), note -> {}).ifPresent(found::add);
+            }
+        }
+        return found;
     }
 
     /** Only the newest state is compared for the first time: what an older one has more, the cluster has deleted and may have compacted. */

@@ -20,8 +20,22 @@ public record StatePart(
         tieredTopics = Objects.requireNonNullElse(tieredTopics, List.of());
     }
 
-    /** A tiered topic, where each of its partitions starts and ends in the store, and the folders that it has taken over. */
-    public record Tiered(String name, Uuid id, List<Long> starts, List<Long> ends, List<String> adopted) {}
+    /**
+     * A tiered topic, where each of its partitions starts and ends in the store, and the folders that it has taken over.
+     *
+     * @param logEnds where its logs ended after the groups' offsets were read; empty if it copies nothing, or a version before 0.4.0 saved it
+     */
+    public record Tiered(
+            String name, Uuid id, List<Long> starts, List<Long> ends, List<String> adopted, List<Long> logEnds) {
+        public Tiered {
+            logEnds = Objects.requireNonNullElse(logEnds, List.of());
+        }
+
+        /** Whether a store that has this partition up to this offset has all that its log had. */
+        public boolean isWithin(int partition, long storedEnd) {
+            return partition >= logEnds.size() || logEnds.get(partition) <= storedEnd;
+        }
+    }
 
     /** Offsets and settings of a group. The offsets of a share group are its start offsets. */
     public record Group(String name, boolean share, List<Offset> offsets, Map<String, String> settings) {

@@ -13,17 +13,24 @@ import java.util.stream.Stream;
  * @param manifests the greatest by version and leader epoch first
  * @param committed the one that the pointer named, if it is in this folder
  * @param lacksCommitted whether the manifest that the pointer named is missing
+ * @param otherOwner says so if another cluster has taken the folder over
  */
 public record StoreHistory(
         List<StoreHistory.Listed> manifests,
         Optional<StoreHistory.Listed> committed,
         boolean lacksCommitted,
-        StoreHistory.Leader leader) {
+        StoreHistory.Leader leader,
+        Optional<String> otherOwner) {
     private static final String REPAIR = "put it back, or run 'ottla tier repair'";
 
     /** Whether an {@link #objection} is one that a repair ends, and no restore in place. */
     public static boolean isOfLostManifest(String objection) {
         return objection.endsWith(REPAIR);
+    }
+
+    /** Whether an {@link #objection} is that another cluster owns the folder. */
+    public static boolean isOfOtherOwner(String objection) {
+        return objection.endsWith("/taken-over");
     }
 
     /** A manifest, with the parts of its stamp. */
@@ -66,6 +73,9 @@ public record StoreHistory(
      * @param localStart the first offset on the leader's disk; 0 if that is not known
      */
     public Optional<String> objection(TierPointer tier, long localStart) {
+        if (otherOwner.isPresent()) {
+            return otherOwner;
+        }
         long newestVersion = newestVersion();
         if (newestVersion > tier.version() + 1 || (newestVersion > tier.version() && localStart > tier.next())) {
             return Optional.of("the store has manifest " + newestVersion + ", and the metadata knows only "

@@ -142,7 +142,8 @@ final class LedPartition {
             if (objection.isPresent()
                     || (listed.isEmpty() && (roundIsDue || now.log().isPresent()))) {
                 list(now);
-            } else if (roundIsDue) {
+            } else if (roundIsDue
+                    && sweeps.objection().filter(StoreHistory::isOfOtherOwner).isEmpty()) {
                 round(now, due);
             } else {
                 failure = Optional.empty();
@@ -156,12 +157,18 @@ final class LedPartition {
         Optional<Blockage> blockage = objection
                 .map(text -> refuses ? text + "; writes are refused until then" : text)
                 .or(sweeps::objection)
-                .map(text -> continued(
-                        StoreHistory.isOfLostManifest(text) ? Blockage.Reason.DAMAGED : Blockage.Reason.AHEAD, text))
+                .map(text -> continued(reasonOf(text), text))
                 .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()))
                 .or(() -> sweeps.loss(now.pointer()).map(text -> continued(Blockage.Reason.DAMAGED, text)));
         status = Lags.of(status, now, awaiting, blockage, host.wallMs())
                 .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));
+    }
+
+    private static Blockage.Reason reasonOf(String objection) {
+        if (StoreHistory.isOfOtherOwner(objection)) {
+            return Blockage.Reason.STORE;
+        }
+        return StoreHistory.isOfLostManifest(objection) ? Blockage.Reason.DAMAGED : Blockage.Reason.AHEAD;
     }
 
     /**
@@ -225,14 +232,26 @@ final class LedPartition {
 
     private void round(Situation now, List<LocalSegment> due) {
         TierPointer pointer = now.pointer();
+        long nowMs = host.wallMs();
+        long end = Math.max(
+                scannedTo,
+                due.isEmpty() ? pointer.next() : due.get(due.size() - 1).nextOffset());
         Optional<Round.Source> source = now.log()
                 .map(log -> new Round.Source(
                         log.view(),
                         now.topic().config(),
                         due,
-                        Expiry.localBytes(pointer, log.local().segments())));
+                        Expiry.localBytes(pointer, log.local().segments()),
+                        nowMs - log.local().unstoredMs(end, nowMs)));
         Round.Task task = new Round.Task(
-                folder, leaderEpoch, pointer, now.topic().facts(), now.topic().adopted(), source, host.wallMs());
+                folder,
+                leaderEpoch,
+                pointer,
+                now.topic().facts(),
+                now.topic().adopted(),
+                now.topic().origin(),
+                source,
+                nowMs);
         Queue<String> written = new ConcurrentLinkedQueue<>();
         ofLastRound = written;
         StoreBinding.Change<Round.Result> copy = indexes -> {

@@ -30,6 +30,7 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
             throws IOException {
         TierPointer pointer = now.pointer();
         if (history.newestVersion() <= pointer.version()
+                || history.otherOwner().isPresent()
                 || history.objection(pointer, now.localStart()).isEmpty()
                 || now.log().isEmpty()) {
             return new Listing(history, Optional.empty());

@@ -22,12 +22,13 @@ import java.util.Optional;
  */
 record Situation(Situation.Topic topic, TierPointer pointer, Optional<Situation.Log> log, boolean hurries) {
     /** What the partitions of a topic share. */
-    record Topic(TopicFacts facts, int hash, boolean enabled, List<String> adopted, LogConfig config) {
+    record Topic(
+            TopicFacts facts, int hash, boolean enabled, List<String> adopted, List<String> origin, LogConfig config) {
         static Topic of(MetadataImage image, TopicImage topic, BrokerSettings settings) {
             TopicFacts facts = TopicFacts.of(image, topic, settings);
             TieredTopic tiered = image.tiers().topic(topic.id());
             LogConfig config = TopicSettings.toLogConfig(Links.replicaSettings(image, topic), settings);
-            return new Topic(facts, facts.hash(), tiered.enabled(), tiered.adopted(), config);
+            return new Topic(facts, facts.hash(), tiered.enabled(), tiered.adopted(), tiered.origin(), config);
         }
     }
 

@@ -8,6 +8,7 @@ import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.StoreHistory;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -24,6 +25,11 @@ record TopicPurge(String folder, Tombstone tombstone) {
      * @return the bytes deleted; empty if that time must pass first
      */
     OptionalLong run(Indexes indexes, boolean waited) throws IOException {
+        Optional<String> otherOwner = indexes.otherOwner(folder);
+        if (otherOwner.isPresent()) {
+            LOG.warn("{}: the objects of the deleted topic stay in the store: {}", folder, otherOwner.get());
+            return OptionalLong.of(0);
+        }
         // The marker is put after this check, and before the first deletion.
         if (!Purge.isMarked(indexes.store(), folder)) {
             boolean doubtful = false;

@@ -14,6 +14,8 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.limits.Capability;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +69,8 @@ final class TierDecisions {
                     : List.of();
         } else if (change instanceof TierChange.Restore restore) {
             return restore(image, restore);
+        } else if (change instanceof TierChange.SkipAhead skip) {
+            return AfterRecovery.skips(image, Instant.ofEpochMilli(skip.nowMs()));
         } else if (change instanceof TierChange.Adopt adopt) {
             return adopt(image, adopt);
         } else if (change instanceof TierChange.TakeOver taken) {
@@ -164,6 +168,9 @@ final class TierDecisions {
         }
         List<TierEvent> changes = new ArrayList<>();
         changes.add(new TierEvent.FoldersAdopted(topic.id(), restore.adopted()));
+        if (image.allows(Capability.RESTORE_ORIGINS) && !restore.origin().isEmpty()) {
+            changes.add(new TierEvent.TopicRestored(topic.id(), restore.origin()));
+        }
         for (int number = 0; number < restore.pointers().size(); number++) {
             TierPointer pointer = TierPointer.NONE.adopted(restore.pointers().get(number));
             changes.add(new TierEvent.PointerMoved(topic.id(), number, pointer));

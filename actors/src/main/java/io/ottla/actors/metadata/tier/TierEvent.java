@@ -16,6 +16,7 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierEvent.OutageReported.class, name = "outage"),
     @JsonSubTypes.Type(value = TierEvent.TopicSwitched.class, name = "topic"),
     @JsonSubTypes.Type(value = TierEvent.FoldersAdopted.class, name = "adopted"),
+    @JsonSubTypes.Type(value = TierEvent.TopicRestored.class, name = "origin"),
     @JsonSubTypes.Type(value = TierEvent.PointerMoved.class, name = "pointer"),
     @JsonSubTypes.Type(value = TierEvent.TombstoneLeft.class, name = "tombstone"),
     @JsonSubTypes.Type(value = TierEvent.TombstoneRemoved.class, name = "purged")
@@ -35,6 +36,9 @@ public sealed interface TierEvent {
 
     /** A restored topic owns these topic folders of other clusters, and deletes from them. */
     record FoldersAdopted(Uuid topicId, List<String> folders) implements TierEvent {}
+
+    /** A topic was restored from these topic folders, and may take over no others. From level 5. */
+    record TopicRestored(Uuid topicId, List<String> origin) implements TierEvent {}
 
     /** A partition has another pointer. */
     record PointerMoved(Uuid topicId, int partition, TierPointer pointer) implements TierEvent {}

@@ -8,10 +8,12 @@ import org.pcollections.PMap;
  * A topic that is tiered, or once was.
  *
  * @param adopted the topic folders of other clusters that it has taken over
+ * @param origin the topic folders that it was restored from; empty if that is not known, or it was not restored
  * @param pointers by partition; one without a pointer has {@link TierPointer#NONE}
  */
-public record TieredTopic(boolean enabled, List<String> adopted, PMap<Integer, TierPointer> pointers) {
-    static final TieredTopic NEVER = new TieredTopic(false, List.of(), HashTreePMap.empty());
+public record TieredTopic(
+        boolean enabled, List<String> adopted, List<String> origin, PMap<Integer, TierPointer> pointers) {
+    static final TieredTopic NEVER = new TieredTopic(false, List.of(), List.of(), HashTreePMap.empty());
 
     /** The pointer of a partition. */
     public TierPointer pointer(int partition) {

@@ -55,13 +55,21 @@ public record TiersImage(
         if (event instanceof TierEvent.PointerMoved moved) {
             TieredTopic was = topic(moved.topicId());
             PMap<Integer, TierPointer> pointers = was.pointers().plus(moved.partition(), moved.pointer());
-            return with(moved.topicId(), new TieredTopic(was.enabled(), was.adopted(), pointers));
+            return with(moved.topicId(), new TieredTopic(was.enabled(), was.adopted(), was.origin(), pointers));
         } else if (event instanceof TierEvent.TopicSwitched switched) {
             TieredTopic was = topic(switched.topicId());
-            return with(switched.topicId(), new TieredTopic(switched.enabled(), was.adopted(), was.pointers()));
+            return with(
+                    switched.topicId(),
+                    new TieredTopic(switched.enabled(), was.adopted(), was.origin(), was.pointers()));
         } else if (event instanceof TierEvent.FoldersAdopted adopted) {
             TieredTopic was = topic(adopted.topicId());
-            return with(adopted.topicId(), new TieredTopic(was.enabled(), adopted.folders(), was.pointers()));
+            return with(
+                    adopted.topicId(), new TieredTopic(was.enabled(), adopted.folders(), was.origin(), was.pointers()));
+        } else if (event instanceof TierEvent.TopicRestored restored) {
+            TieredTopic was = topic(restored.topicId());
+            return with(
+                    restored.topicId(),
+                    new TieredTopic(was.enabled(), was.adopted(), restored.origin(), was.pointers()));
         } else if (event instanceof TierEvent.StoreBound bound) {
             return new TiersImage(
                     Optional.of(bound.storeId()), HashTreePSet.empty(), HashTreePSet.empty(), topics, tombstones);
@@ -114,6 +122,9 @@ public record TiersImage(
         topics.forEach((id, topic) -> {
             events.add(new TierEvent.TopicSwitched(id, topic.enabled()));
             events.add(new TierEvent.FoldersAdopted(id, topic.adopted()));
+            if (!topic.origin().isEmpty()) {
+                events.add(new TierEvent.TopicRestored(id, topic.origin()));
+            }
             topic.pointers().forEach((number, pointer) -> events.add(new TierEvent.PointerMoved(id, number, pointer)));
         });
         tombstones.forEach((id, left) -> events.add(new TierEvent.TombstoneLeft(id, left.adopted(), left.pointers())));
