@@ -25,7 +25,7 @@ final class BrokerModel {
     /** Whether the broker is unfenced, not in controlled shutdown and not decommissioned. */
     boolean active;
 
-    /** Whether it is one of the {@link VacatedBrokers}. */
+    /** Whether an operator has moved replicas away from it, so that it gets none. */
     boolean vacated;
 
     boolean reported;

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.LoadReport.DirectoryLoad;
 import io.ottla.actors.controller.LoadReport.ReplicaLoad;
 import io.ottla.actors.controller.LoadReport.TopicLoad;
 import io.ottla.actors.controller.state.placement.Racks;
+import io.ottla.actors.controller.state.placement.VacatedBrokers;
 import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.DrainedBrokers;
 import io.ottla.actors.metadata.MetadataImage;

@@ -65,7 +65,7 @@ final class Spread {
                         + " and broker " + target.id + " has " + before[brokers.indexOf(target)]);
     }
 
-    static boolean isFar(int count, double share) {
+    private static boolean isFar(int count, double share) {
         return Math.abs(count - share) > Math.max(1, BAND * share);
     }
 }

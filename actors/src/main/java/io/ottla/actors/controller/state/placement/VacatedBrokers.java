@@ -1,10 +1,12 @@
-package io.ottla.actors.controller.state.balance;
+package io.ottla.actors.controller.state.placement;
 
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.balance.BalanceOrder;
 import io.ottla.limits.Capability;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,18 +21,18 @@ import java.util.stream.Stream;
 
 /**
  * The brokers from which an operator has moved replicas away. The balancer gives them none, because it would undo the operator's work, and
- * the operator may be about to switch them off (safety rule D5). The list is a setting beside the {@link BalanceRun}.
+ * the operator may be about to switch them off (safety rule D5). The list is a setting beside the balancer's run.
  */
 public final class VacatedBrokers {
 
     private static final String SETTING = "vacated";
+    private static final ConfigResource PLACE = ConfigResource.topic(BalanceOrder.RESOURCE);
 
     private VacatedBrokers() {}
 
     /** Their ids. */
-    static Set<Integer> of(MetadataImage image) {
-        return Stream.of(
-                        image.config(BalanceRun.PLACE).getOrDefault(SETTING, "").split(","))
+    public static Set<Integer> of(MetadataImage image) {
+        return Stream.of(image.config(PLACE).getOrDefault(SETTING, "").split(","))
                 .filter(id -> !id.isEmpty())
                 .map(Integer::valueOf)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -73,8 +75,9 @@ public final class VacatedBrokers {
         return store(image, vacated);
     }
 
+    /** The balancer lets a broker differ from the mean by a tenth, or by one replica. */
     private static boolean hasShare(int replicas, double mean) {
-        return replicas >= mean || (replicas > 0 && !Spread.isFar(replicas, mean));
+        return replicas >= mean || (replicas > 0 && mean - replicas <= Math.max(1, mean / 10));
     }
 
     private static List<MetadataEvent> store(MetadataImage image, Set<Integer> brokers) {
@@ -82,6 +85,6 @@ public final class VacatedBrokers {
         return brokers.equals(of(image))
                 ? List.of()
                 : List.of(new MetadataEvent.ConfigChanged(
-                        BalanceRun.PLACE, SETTING, Optional.of(list).filter(text -> !text.isEmpty())));
+                        PLACE, SETTING, Optional.of(list).filter(text -> !text.isEmpty())));
     }
 }
