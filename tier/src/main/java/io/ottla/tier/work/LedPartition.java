@@ -13,6 +13,7 @@ import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
+import io.ottla.tier.state.LocalLog;
 import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -33,6 +34,9 @@ final class LedPartition {
     private static final long RECHECK_MS = 30_000;
     private static final long STALL_MS = 5 * 60_000;
     private static final long GIVE_WAY_EVERY_MS = 10_000;
+    /** The worker sees a new leadership only at a tick. */
+    private static final long SEEN_WITHIN_MS = 10_000;
+
     private static final long IDLE = -1;
 
     private final Shared shared;
@@ -40,6 +44,7 @@ final class LedPartition {
     private final TopicIdPartition id;
     private final int leaderEpoch;
     private final int history;
+    private final long beganMs;
     private final String folder;
     private final Runnable lookAgain;
     private final PartitionSweeps sweeps;
@@ -75,6 +80,7 @@ final class LedPartition {
         this.id = id;
         this.leaderEpoch = leaderEpoch;
         this.history = history;
+        this.beganMs = host.wallMs() - SEEN_WITHIN_MS;
         this.lookAgain = lookAgain;
         this.giveWayAtMs = host.uptimeMs() + GIVE_WAY_EVERY_MS;
         this.folder = shared.binding().keys().partition(id);
@@ -242,7 +248,7 @@ final class LedPartition {
                         now.topic().config(),
                         due,
                         Expiry.localBytes(pointer, log.local().segments()),
-                        nowMs - log.local().unstoredMs(end, nowMs)));
+                        wholeMs(log.local(), end, nowMs)));
         Round.Task task = new Round.Task(
                 folder,
                 leaderEpoch,
@@ -273,6 +279,12 @@ final class LedPartition {
             kept.clear();
             publish(now, due, result);
         });
+    }
+
+    /** A partition of which the store has nothing counts as whole only until its leader began. */
+    private long wholeMs(LocalLog log, long storedEnd, long nowMs) {
+        long unstoredMs = log.unstoredMs(storedEnd, nowMs);
+        return Math.min(nowMs - unstoredMs, storedEnd == 0 ? beganMs : nowMs);
     }
 
     private void publish(Situation before, List<LocalSegment> due, Round.Result result) {
