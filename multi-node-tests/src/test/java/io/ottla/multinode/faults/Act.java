@@ -78,6 +78,7 @@ enum Act {
     STOP_STORE(scripted(StoreActs::stop), Need.STORE),
     CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.RAISED_LEVEL),
     ELECT_UNCLEANLY(scripted(StoreActs::electUncleanly), Need.STORE),
+    RESTORE_IN_PLACE(scripted(StoreActs::restoreInPlace), Need.STORE, Need.RAISED_LEVEL),
 
     REMOVE_SEGMENT(scripted(DamageActs::removeSegment)),
     SHORTEN_SEGMENT(scripted(DamageActs::shortenSegment)),

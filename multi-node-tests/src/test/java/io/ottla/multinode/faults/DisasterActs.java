@@ -19,10 +19,20 @@ final class DisasterActs {
     /** All nodes but one voter fall silent. That one recovers the journal, and the others boot again with their old ones. */
     static void recoverJournal(Scene scene, int victim) {
         int survivor = voterNear(scene, victim);
+        silenceAllBut(scene, survivor);
+        scene.stop(survivor);
+        goOnFrom(scene, survivor);
+    }
+
+    static void silenceAllBut(Scene scene, int survivor) {
         List<Integer> lost = scene.others(survivor);
         scene.note("silence " + lost);
         lost.forEach(number -> scene.node(number).sigstop());
-        scene.stop(survivor);
+    }
+
+    /** Recovers the journal of a stopped voter. Then the silent machines boot again. */
+    static void goOnFrom(Scene scene, int survivor) {
+        List<Integer> lost = scene.others(survivor);
         recover(scene, survivor);
         lost.forEach(scene::kill);
         scene.start(lost);
@@ -59,7 +69,7 @@ final class DisasterActs {
         return (Long.parseLong(last.group(2)) << Integer.SIZE) + Long.parseLong(last.group(1));
     }
 
-    private static int voterNear(Scene scene, int victim) {
+    static int voterNear(Scene scene, int victim) {
         List<Integer> voters = List.copyOf(scene.cluster().voters());
         return voters.contains(victim) ? victim : scene.anyOf(voters);
     }

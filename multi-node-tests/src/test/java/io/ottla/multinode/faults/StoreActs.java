@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -106,6 +107,30 @@ final class StoreActs {
         write(scene, topic);
         scene.start(victim);
         finish(scene, topic, 3 * RECORDS);
+    }
+
+    /** The only voter that survives has missed a topic. The cluster adopts it from the store (safety rule D1). */
+    static void restoreInPlace(Scene scene, int victim) {
+        int survivor = DisasterActs.voterNear(scene, victim);
+        scene.stop(survivor);
+        scene.goOnWithout(survivor);
+        List<Integer> replicas = scene.shuffled(scene.others(survivor)).subList(0, 2);
+        String topic = "stored-" + scene.round().number();
+        OttlaProcess leader = scene.node(replicas.get(0));
+        JavaClients.createTopic(leader.bootstrap(), new NewTopic(topic, Map.of(0, replicas)).configs(TIERED));
+        write(scene, topic);
+        flush(leader, topic);
+        DisasterActs.silenceAllBut(scene, survivor);
+        DisasterActs.goOnFrom(scene, survivor);
+        scene.watch()
+                .await(
+                        "the restore of " + topic,
+                        () -> assertThat(tier(scene.node(survivor), "restore --in-place"))
+                                .contains(topic));
+        scene.note("restore in place");
+        tier(scene.node(survivor), "restore --in-place --execute");
+        write(scene, topic);
+        finish(scene, topic, 2 * RECORDS);
     }
 
     private static String create(Scene scene, int leader) {
