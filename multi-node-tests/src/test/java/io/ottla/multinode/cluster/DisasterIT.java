@@ -13,10 +13,12 @@ import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.ServiceUser;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,6 +196,47 @@ class DisasterIT {
             assertThat(JavaClients.ends(cluster.node(1).bootstrap(), "logs")).hasSize(12);
             cluster.closeAndForget();
         }
+    }
+
+    /** Also the plan writes files, because it replays the write-ahead log of a node that has crashed. */
+    @Test
+    void aSalvageLeavesAllFilesToTheNodesUser() throws IOException {
+        Path data = folder.resolve("node");
+        Path log = data.resolve("data/" + ORDERS + "-0");
+        try (OttlaProcess node = OttlaProcess.start(ServiceUser.run(NodeSettings.named("salvage"), data))) {
+            JavaClients.createTopic(node.bootstrap(), ORDERS, 1, Map.of("segment.bytes", "1048576"));
+            JavaClients.createTopic(node.bootstrap(), "durable", 1, Map.of("flush.messages", "1"));
+            try (Producer<String, String> producer = JavaClients.producer(node.bootstrap(), Map.of())) {
+                List.of("a", "b", "c").forEach(letter -> send(producer, letter.repeat(600_000)));
+            }
+            node.terminate();
+            node.restart();
+            JavaClients.produce(node.bootstrap(), "durable", 0, 10);
+            node.kill9();
+            Path second = log.resolve("0".repeat(19) + "1.log");
+            byte[] damaged = Files.readAllBytes(second);
+            damaged[damaged.length / 2] ^= 1;
+            Files.write(second, damaged);
+
+            assertThat(Ottla.run("log", "salvage", log.toString()).output()).contains("The offsets 1 to 1 are lost");
+            assertOneOwner(data);
+            Ottla.run("log", "salvage", log.toString(), "--execute").output();
+            assertOneOwner(data);
+
+            node.restart();
+            assertThat(JavaClients.readAll(node.bootstrap(), ORDERS))
+                    .extracting(ConsumerRecord::offset)
+                    .containsExactly(0L, 2L);
+            assertThat(JavaClients.readAll(node.bootstrap(), "durable")).hasSize(10);
+            node.closeAndForget();
+        }
+    }
+
+    private static void assertOneOwner(Path data) throws IOException {
+        String owner = Files.getOwner(data).getName();
+        assertThat(ClientProcess.command("find", data.toString(), "!", "-user", owner)
+                        .output())
+                .isBlank();
     }
 
     private ClusterOfProcesses start(Map<String, String> settings) {

@@ -46,20 +46,30 @@ public final class LogSalvageCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (StoppedLog log =
-                new StoppedLog(Disk.real(), folder.toAbsolutePath().normalize())) {
-            LogSalvage salvage = log.planSalvage(outcomes);
-            if (salvage.losses().isEmpty()) {
-                console.out().println("The log has no hole.");
-            } else {
-                show(salvage);
-                finish(salvage);
+        Path partition = folder.toAbsolutePath().normalize();
+        Instant began = Instant.now();
+        try (StoppedLog log = new StoppedLog(Disk.real(), partition)) {
+            try {
+                salvage(log);
+            } finally {
+                // The plan replays the write-ahead log of all partitions, and a stray log lies beside them.
+                FolderOwner.restore(partition.resolve("..").normalize(), 2, began);
             }
             return 0;
         } catch (LogDirLockedException running) {
             throw new CommandFailure("a node is using " + folder + "; stop it first", running);
         } catch (IllegalArgumentException refused) {
             throw new CommandFailure(FailureMessages.of(refused), refused);
+        }
+    }
+
+    private void salvage(StoppedLog log) throws IOException {
+        LogSalvage salvage = log.planSalvage(outcomes);
+        if (salvage.losses().isEmpty()) {
+            console.out().println("The log has no hole.");
+        } else {
+            show(salvage);
+            finish(salvage);
         }
     }
 
@@ -107,15 +117,8 @@ public final class LogSalvageCommand implements Callable<Integer> {
             console.out().println("Nothing was changed. To give these offsets up, add --execute.");
             return;
         }
-        Instant began = Instant.now();
-        try {
-            salvage.execute(began.toEpochMilli())
-                    .ifPresent(stray -> console.out().println("The damaged bytes are kept in " + stray + "."));
-        } finally {
-            // The stray log lies beside the partition's folder.
-            FolderOwner.restore(
-                    folder.toAbsolutePath().normalize().resolve("..").normalize(), 2, began);
-        }
+        salvage.execute(Instant.now().toEpochMilli())
+                .ifPresent(stray -> console.out().println("The damaged bytes are kept in " + stray + "."));
         console.out().println("The offsets are given up. Start the node.");
     }
 }
