@@ -121,6 +121,16 @@ class ForeignSchemasTest {
     }
 
     @Test
+    void theDoublesOfAClassAreNumbersAndNoUnions() {
+        record Reading(double value, Float error, Double absent) {}
+
+        Struct read = read(
+                configured(new JsonSchemaConverter()), write(new JsonSchemaSerializer<>(), new Reading(1.5, 2f, null)));
+
+        assertThat(read).hasToString("Struct{value=1.5,error=2.0}");
+    }
+
+    @Test
     void nestedJsonUnionsAreNotRecursive() throws IOException {
         ObjectMapper mapper = new ObjectMapper();
         JsonRecord nested = new JsonRecord(mapper.readTree("""

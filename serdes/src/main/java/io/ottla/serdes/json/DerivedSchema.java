@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,8 +24,6 @@ import com.fasterxml.jackson.databind.type.ResolvedRecursiveType;
 import com.fasterxml.jackson.databind.util.Annotations;
 import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.ottla.schemas.JsonText;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.annotation.Annotation;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -39,24 +35,20 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.util.Arrays;
 import java.util.Date;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON Schema of what a mapper writes for a class. It asks Jackson's own serializers, so names and annotations are followed.
- * Objects are closed, and all but primitives may be null. Where a serializer is the application's own, any value is allowed.
+ * All but primitives may be null. Where a serializer is the application's own, any value is allowed.
  *
- * <p>A class does not tell two things: a field may hold a subclass with more properties, and a {@code double} may be NaN, which is
- * written as a string. Such a record gets the {@link #wide} schema, which reads all records of the exact one.
+ * <p>An object is closed, unless it stands in a field whose class is not final: a subclass may have more properties.
  */
 final class DerivedSchema {
     static final String DRAFT = "http://json-schema.org/draft-07/schema#";
@@ -88,84 +80,19 @@ final class DerivedSchema {
 
     private final ObjectMapper mapper;
     private final SerializerProvider serializers;
-    private final Class<?> root;
-    private final boolean isWide;
     private final ObjectNode definitions = JsonText.object();
     private final Map<JavaType, String> names = new HashMap<>();
-    private final Set<Class<?>> closed = new HashSet<>();
-    private final ObjectNode schema;
-    private boolean hasFloats;
 
-    /** The exact schema of a class. */
-    DerivedSchema(ObjectMapper mapper, Class<?> root) {
-        this(mapper, root, false);
-    }
-
-    private DerivedSchema(ObjectMapper mapper, Class<?> root, boolean isWide) {
+    private DerivedSchema(ObjectMapper mapper) {
         this.mapper = mapper;
         this.serializers = mapper.getSerializerProviderInstance();
-        this.root = root;
-        this.isWide = isWide;
-        this.schema = JsonText.object().put("$schema", DRAFT).put("title", root.getSimpleName());
-        schema.setAll(of(mapper.constructType(root), true));
-        if (!definitions.isEmpty()) {
-            schema.set("definitions", definitions);
-        }
     }
 
-    JsonNode schema() {
-        return schema;
-    }
-
-    /** The same with open objects within it, and with the names of the numbers that JSON lacks. */
-    DerivedSchema wide() {
-        return new DerivedSchema(mapper, root, true);
-    }
-
-    /** Writes a record, and returns whether the exact schema describes it. */
-    boolean write(Object record, OutputStream out) throws IOException {
-        try (Watching watching = new Watching(mapper.createGenerator(out))) {
-            mapper.writeValue(watching, record);
-            return watching.isExact;
-        }
-    }
-
-    private final class Watching extends JsonGeneratorDelegate {
-        private boolean isExact = true;
-
-        Watching(JsonGenerator generator) {
-            super(generator, false);
-        }
-
-        @Override
-        public void writeStartObject(@Nullable Object value) throws IOException {
-            boolean isNested = !getOutputContext().inRoot();
-            for (Class<?> type = value == null ? null : value.getClass().getSuperclass();
-                    isNested && type != null;
-                    type = type.getSuperclass()) {
-                isExact &= !closed.contains(type);
-            }
-            super.writeStartObject(value);
-        }
-
-        @Override
-        public void writeNumber(double number) throws IOException {
-            isExact &= !hasFloats || Double.isFinite(number);
-            super.writeNumber(number);
-        }
-
-        @Override
-        public void writeNumber(float number) throws IOException {
-            isExact &= !hasFloats || Float.isFinite(number);
-            super.writeNumber(number);
-        }
-
-        @Override
-        public void writeArray(double[] numbers, int offset, int length) throws IOException {
-            isExact &= !hasFloats
-                    || Arrays.stream(numbers, offset, offset + length).allMatch(Double::isFinite);
-            super.writeArray(numbers, offset, length);
-        }
+    static JsonNode of(ObjectMapper mapper, Class<?> root) {
+        DerivedSchema derived = new DerivedSchema(mapper);
+        ObjectNode schema = JsonText.object().put("$schema", DRAFT).put("title", root.getSimpleName());
+        schema.setAll(derived.of(mapper.constructType(root), true));
+        return derived.definitions.isEmpty() ? schema : schema.set("definitions", derived.definitions);
     }
 
     /** The form that Confluent's converters read as an optional field. */
@@ -222,20 +149,13 @@ final class DerivedSchema {
         }
     }
 
-    private ObjectNode floating() {
-        hasFloats = true;
-        ObjectNode number = JsonText.object();
-        if (isWide) {
-            number.putArray("oneOf")
-                    .add(typed("number"))
-                    .addObject()
-                    .put("type", "string")
-                    .putArray("enum")
-                    .add("NaN")
-                    .add("Infinity")
-                    .add("-Infinity");
-        }
-        return isWide ? number : typed("number");
+    /** Jackson writes the numbers that JSON lacks as strings. For Connect, the value stays a number and is no union. */
+    private static ObjectNode floating() {
+        ObjectNode named = typed("string");
+        named.putArray("enum").add("NaN").add("Infinity").add("-Infinity");
+        ObjectNode number = JsonText.object().put("connect.type", "float64");
+        number.putArray("oneOf").add(typed("number")).add(named);
+        return number;
     }
 
     private ObjectNode constants(JavaType type) {
@@ -269,9 +189,8 @@ final class DerivedSchema {
             String simple = type.getRawClass().getSimpleName().replaceAll("\\W", "_");
             String name = definitions.has(simple) ? simple + "-" + names.size() : simple;
             names.put(type, name);
-            closed.add(type.getRawClass());
             ObjectNode definition = definitions.putObject(name).setAll(object(type, bean, null));
-            if (isWide && !type.isFinal()) {
+            if (!type.isFinal()) {
                 definition.put("additionalProperties", true);
             }
         }

@@ -3,6 +3,7 @@ package io.ottla.serdes.json;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import io.ottla.schemas.LruCache;
 import io.ottla.schemas.ParsedSchema;
 import io.ottla.schemas.json.JsonSchemaLanguage;
@@ -15,7 +16,6 @@ import io.ottla.serdes.registry.RegistryClient;
 import io.ottla.serdes.registry.RegistryException;
 import io.ottla.serdes.registry.SchemaKind;
 import io.ottla.serdes.registry.SchemaText;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,6 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
     private static final int CACHED = 1000;
 
     private final JsonValidators validators = new JsonValidators();
-    private final LruCache<Class<?>, DerivedSchema> derived = new LruCache<>(CACHED);
     private final LruCache<List<Object>, SchemaText> texts = new LruCache<>(CACHED);
     private @Nullable ObjectMapper mapper;
 
@@ -57,41 +56,40 @@ public final class JsonSchemaSerializer<T> extends RegistrySerializer<T> {
     protected byte[] write(String topic, @Nullable Headers headers, T value) throws IOException {
         SerdeContext context = context();
         ObjectMapper json = Objects.requireNonNull(mapper);
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        byte[] bytes = json.writeValueAsBytes(value instanceof JsonRecord given ? given.data() : value);
         String subject;
         SchemaText own;
         if (value instanceof JsonRecord given) {
-            json.writeValue(bytes, given.data());
             JsonNode title = given.schema().get("title");
             subject = context.subject(topic, title == null ? null : title.asText());
             own = SchemaText.of(SchemaKind.JSON, given.schema().toString());
         } else {
             Class<?> type = value.getClass();
-            DerivedSchema exact = derived.get(type, unused -> new DerivedSchema(json, type));
-            boolean isExact = exact.write(value, bytes);
             subject = context.subject(topic, type.getSimpleName());
-            own = texts.get(
-                    List.of(subject, type, isExact),
-                    unused -> schemaFor(subject, type, isExact ? exact : exact.wide()));
+            own = texts.get(List.of(subject, type), unused -> schemaFor(subject, type, DerivedSchema.of(json, type)));
         }
         RegisteredSchema chosen = context.writerSchemas().choose(subject, own);
         boolean unproven = context.writerSchemas().isStrict() && !fitsBySchema(value, own, chosen);
         if (unproven || context.settings().getBoolean(SerdeSettings.JSON_FAIL_INVALID)) {
-            validators.validate(
-                    chosen.schema(),
-                    context,
-                    json.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                            .readTree(bytes.toByteArray()));
+            JsonNode data = json.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .readTree(bytes);
+            // In a tree or a map, a null is meant. A class has no other way to lack a value.
+            if (value instanceof JsonRecord || value instanceof Map || value instanceof JsonNode) {
+                validators.validate(chosen.schema(), context, data);
+            } else if (validators.dropForbiddenNulls(chosen.schema(), context, data)) {
+                bytes = json.writeValueAsBytes(data);
+            }
         }
-        return context.frame(subject, chosen, headers, new byte[0], bytes.toByteArray());
+        return context.frame(subject, chosen, headers, new byte[0], bytes);
     }
 
     /** The derived schema, unless the subject has one that an earlier release derived. */
-    private SchemaText schemaFor(String subject, Class<?> type, DerivedSchema described) {
+    private SchemaText schemaFor(String subject, Class<?> type, JsonNode described) {
         WriterSchemas writers = context().writerSchemas();
         RegistryClient registry = context().registry();
         boolean normalize = context().settings().getBoolean(SerdeSettings.NORMALIZE);
-        SchemaText own = SchemaText.of(SchemaKind.JSON, described.schema().toString());
+        SchemaText own = SchemaText.of(SchemaKind.JSON, described.toString());
         Supplier<SchemaText> earlier =
                 () -> FieldSchemas.of(type, context().settings().getBoolean(SerdeSettings.JSON_ONEOF_NULLABLES));
         boolean staysWithEarlier = writers.writesWithOwn()

@@ -1,6 +1,8 @@
 package io.ottla.serdes.json;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
@@ -20,7 +22,30 @@ final class JsonValidators {
 
     /** Throws a {@link SerializationException} that names the fields which do not fit. */
     void validate(SchemaText schema, SerdeContext context, JsonNode data) {
-        List<Error> errors = validators
+        List<Error> errors = errors(schema, context, data);
+        if (!errors.isEmpty()) {
+            throw new SerializationException("the data does not fit its JSON schema: " + errors);
+        }
+    }
+
+    /** The same after it has removed the members whose null does not fit. Returns whether there were any. */
+    boolean dropForbiddenNulls(SchemaText schema, SerdeContext context, JsonNode data) {
+        List<Error> errors = errors(schema, context, data);
+        if (errors.isEmpty()) {
+            return false;
+        }
+        for (Error error : errors) {
+            JsonPointer place = JsonPointer.compile(error.getInstanceLocation().toString());
+            if (!place.matches() && data.at(place).isNull() && data.at(place.head()) instanceof ObjectNode holder) {
+                holder.remove(place.last().getMatchingProperty());
+            }
+        }
+        validate(schema, context, data);
+        return true;
+    }
+
+    private List<Error> errors(SchemaText schema, SerdeContext context, JsonNode data) {
+        return validators
                 .get(
                         schema,
                         unused -> SchemaRegistry.withDefaultDialect(
@@ -29,8 +54,5 @@ final class JsonValidators {
                                                 loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))
                                 .getSchema(((JsonSchema) context.parse(schema)).linked()))
                 .validate(data);
-        if (!errors.isEmpty()) {
-            throw new SerializationException("the data does not fit its JSON schema: " + errors);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.ottla.serdes.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -51,6 +52,8 @@ class DerivedSchemaTest {
     private static final String EARLIER =
             "{\"$schema\":\"http://json-schema.org/draft-07/schema#\",\"type\":\"object\","
                     + "\"properties\":{\"note\":{\"type\":\"string\"},\"orderId\":{\"type\":\"integer\"}},\"title\":\"Order\"}";
+
+    private static final String[] LATEST = {"auto.register.schemas=false", "use.latest.version=true"};
 
     private final String scope = UUID.randomUUID().toString();
     private final InMemoryRegistry registry = InMemoryRegistry.ofScope(scope);
@@ -215,21 +218,67 @@ class DerivedSchemaTest {
     }
 
     @Test
-    void aClassMayGainFieldsAndThenHoldSubclassesAndNaN() {
-        for (List<Object> versions : List.<List<Object>>of(
-                List.of(
-                        new Order(1, "a"),
-                        new Grown(1, "a", 2, List.of(new Item())),
-                        new Grown(1, "a", 2, List.of(new Book()))),
+    void theDataOfARecordDoesNotChooseItsSchema() {
+        for (List<Object> ofOneClass : List.<List<Object>>of(
+                List.of(new Grown(1, "a", 2, List.of(new Item())), new Grown(1, "a", 2, List.of(new Book()))),
                 List.of(new Chain(null, 1), new Chain(null, Double.NaN)))) {
-            String topic = "t" + versions.size();
-            versions.forEach(record -> serializer().serialize(topic, record));
+            String topic = ofOneClass.get(0).getClass().getSimpleName();
+            ofOneClass.forEach(record -> serializer().serialize(topic, record));
 
-            for (int version = 2; version <= versions.size(); version++) {
-                assertThat(parsed(topic, version).whyItCannotRead(parsed(topic, version - 1)))
-                        .isEmpty();
-            }
+            assertThat(registry.latest(topic + "-value").version()).isEqualTo(1);
         }
+    }
+
+    @Test
+    void aClassMayGainFieldsAfterASubclassAndNaN() {
+        record Line(String sku) {}
+        record LongerLine(String sku, int count) {}
+        record Before(Item item, double weight, Line line) {}
+        record After(Item item, double weight, LongerLine line, String more) {}
+        serializer().serialize("t", new Before(new Book(), Double.NaN, null));
+        serializer().serialize("t", new After(new Item(), 1, null, "m"));
+
+        assertThat(parsed("t", 2).whyItCannotRead(parsed("t", 1))).isEmpty();
+    }
+
+    @Test
+    void leniencyLetsAClassGainFieldsInBothDirections() {
+        class Box {
+            public int size = 1;
+        }
+        class LargerBox extends Box {
+            public String label = "a";
+        }
+        record Before(Box box) {}
+        record After(LargerBox box, double more) {}
+        serializer().serialize("t", new Before(new Box()));
+        serializer().serialize("t", new After(new LargerBox(), 1));
+
+        assertThat(parsed("t", 2).whyItCannotReadLeniently(parsed("t", 1))).isEmpty();
+        assertThat(parsed("t", 1).whyItCannotReadLeniently(parsed("t", 2))).isEmpty();
+    }
+
+    @Test
+    void aNullThatTheSelectedSchemaForbidsIsLeftOut() {
+        record Basket(String note, String kept, double price, BigDecimal tax, List<Order> orders) {}
+        registry.register("t-value", SchemaText.of(SchemaKind.JSON, """
+                {"properties": {"note": {"type": "string"}, "kept": {"type": ["null", "string"]},
+                  "orders": {"items": {"oneOf": [{"type": "null"}, {"type": "object", "properties": {"note": {"enum": ["a"]}}}]}}}}"""), false);
+        Basket basket = new Basket(
+                null, null, 100, new BigDecimal("1.50"), Arrays.asList(new Order(1, null), null, new Order(2, "a")));
+
+        assertThat(json(serializer(LATEST).serialize("t", basket)))
+                .isEqualTo("{\"kept\":null,\"price\":100.0,\"tax\":1.50,"
+                        + "\"orders\":[{\"order_id\":1},null,{\"order_id\":2,\"note\":\"a\"}]}");
+    }
+
+    @Test
+    void aNullIsRefusedWhereTheMemberIsRequired() {
+        String schema = "{\"properties\":{\"note\":{\"type\":\"string\"}},\"required\":[\"note\"]}";
+        registry.register("t-value", SchemaText.of(SchemaKind.JSON, schema), false);
+
+        assertThatThrownBy(() -> serializer(LATEST).serialize("t", new Order(1, null)))
+                .hasMessageContainingAll("does not fit", "note");
     }
 
     @ParameterizedTest

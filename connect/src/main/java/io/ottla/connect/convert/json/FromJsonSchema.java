@@ -57,7 +57,10 @@ final class FromJsonSchema {
             boolean nullable = node.branches().stream().anyMatch(FromJsonSchema::isNull);
             return struct(List.of(node), List.of(), optional || nullable);
         }
-        if (!node.branches().isEmpty()) {
+        // The other branch of such a number names what JSON lacks, such as NaN.
+        boolean isNumber = json.path("connect.type").asText().equals("float64")
+                && node.branches().stream().noneMatch(FromJsonSchema::isNull);
+        if (!node.branches().isEmpty() && !isNumber) {
             List<SchemaNode> branches = node.branches().stream()
                     .map(branch -> json.has("type") && !hasOwnType(branch.json())
                             ? branch.with("type", json.path("type"))
