@@ -76,7 +76,7 @@ public final class Json {
         try {
             JsonNode node = MAPPER.readTree(bytes, from, length);
             return node == null || node.isMissingNode() ? Optional.empty() : Optional.of(node);
-        } catch (IOException malformed) {
+        } catch (IOException | NumberFormatException malformed) {
             return Optional.empty();
         }
     }

@@ -3,6 +3,7 @@ package io.ottla.http.rest.format;
 import akka.util.ByteString;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -23,8 +24,10 @@ import java.util.Optional;
  * a {@link BinaryNode}. A body that is unusual in any way is parsed as a whole instead, so it has the same result or error.
  */
 public final class ProducedJson {
-    private static final ObjectReader PARTS =
-            Json.mapper().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectReader PARTS = Json.mapper()
+            .reader()
+            .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION);
     private static final int USUAL_BYTES = 1024;
 
     private final byte[] bytes;
@@ -82,9 +85,7 @@ public final class ProducedJson {
         ObjectNode object = Json.object();
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
             in.nextToken();
-            if (object.replace(name, member.read(this, name, object)) != null) {
-                throw new IOException("a second " + name + " may change what was read");
-            }
+            object.set(name, member.read(this, name, object));
         }
         return object;
     }

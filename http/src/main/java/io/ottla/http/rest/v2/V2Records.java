@@ -84,7 +84,8 @@ record V2Records(SchemaFormats schemas) {
                 refused.reason().replaceFirst("\\.$", "") + ". The consumer stays at topic " + record.topic()
                         + ", partition "
                         + record.partition() + ", offset " + record.offset()
-                        + ". To skip this record, post the offset " + (record.offset() + 1) + " to .../positions.");
+                        + ". To skip this record, post the offset " + (record.offset() + 1)
+                        + " to .../positions, and commit the offset " + record.offset() + " at .../offsets.");
     }
 
     /** Writes nothing if it fails. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
@@ -57,10 +58,19 @@ final class AvroPrinter {
             case STRING -> out.writeString(new String(in.bytes(), StandardCharsets.UTF_8));
             case INT -> out.writeNumber(in.decoder.readInt());
             case LONG -> out.writeNumber(in.decoder.readLong());
-            case FLOAT -> out.writeNumber(in.decoder.readFloat());
-            case DOUBLE -> out.writeNumber(in.decoder.readDouble());
+            case FLOAT -> fraction(Float.toString(in.decoder.readFloat()));
+            case DOUBLE -> fraction(Double.toString(in.decoder.readDouble()));
             case BOOLEAN -> out.writeBoolean(in.decoder.readBoolean());
             case NULL -> out.writeNull();
+        }
+    }
+
+    /** An exponent has the form that it has in all other JSON of records. NaN and the infinities are strings. */
+    private void fraction(String text) throws IOException {
+        if (text.contains(".")) {
+            out.writeNumber(text.contains("E") ? new BigDecimal(text).toString() : text);
+        } else {
+            out.writeString(text);
         }
     }
 

@@ -8,17 +8,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
+import org.apache.avro.util.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /** Writes JSON in Avro's binary encoding. A mistake names its field. */
@@ -96,7 +99,7 @@ final class AvroWriter {
             case RECORD -> fields(type, DebeziumTypes.fields(type, value, path), path, out);
             case UNION -> union(type, value, path, out);
             case ARRAY -> items(type.getElementType(), value, path, out);
-            case MAP -> entries(type.getValueType(), value, path, out);
+            case MAP -> entries(type, value, path, out);
             case ENUM -> {
                 if (!value.isTextual() || !type.hasEnumSymbol(value.asText())) {
                     throw UnfitData.expected(path, "one of " + listed(type.getEnumSymbols()), value);
@@ -138,7 +141,15 @@ final class AvroWriter {
                 path,
                 "a string of the characters 0 to 255",
                 value);
-        return AvroMeanings.ofSize(type, value.asText().getBytes(ISO_8859_1), path);
+        byte[] bytes = value.asText().getBytes(ISO_8859_1);
+        if (form == Form.STRICT && type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
+            int most = decimal.getPrecision();
+            boolean fits = Decimals.show(bytes, 0)
+                    .filter(number -> number.decimalValue().precision() <= most)
+                    .isPresent();
+            require(fits, path, "a number, or the bytes of one with at most " + most + " digits", value);
+        }
+        return AvroMeanings.ofSize(type, bytes, path);
     }
 
     private void fields(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
@@ -275,10 +286,18 @@ final class AvroWriter {
 
     private void entries(Schema type, JsonNode value, String path, BinaryEncoder out) throws IOException {
         require(value.isObject(), path, "an object", value);
-        out.setItemCount(value.size());
-        for (Map.Entry<String, JsonNode> entry : value.properties()) {
+        // The bytes of a key choose its partition, so the standard form has the order of Avro's own decoder.
+        Map<CharSequence, JsonNode> members = form == Form.PLAIN ? new LinkedHashMap<>() : new HashMap<>();
+        boolean hasStrings = form == Form.PLAIN || "String".equals(type.getProp(GenericData.STRING_PROP));
+        value.forEachEntry((name, member) -> members.put(hasStrings ? name : new Utf8(name), member));
+        out.setItemCount(members.size());
+        for (Map.Entry<CharSequence, JsonNode> entry : members.entrySet()) {
             out.writeString(entry.getKey());
-            value(type, entry.getValue(), UnfitData.below(path, entry.getKey()), out);
+            value(
+                    type.getValueType(),
+                    entry.getValue(),
+                    UnfitData.below(path, entry.getKey().toString()),
+                    out);
         }
         out.writeMapEnd();
     }
@@ -290,7 +309,11 @@ final class AvroWriter {
         if (form != Form.PLAIN && value.isNumber()) {
             // Avro's decoder takes a fraction that is whole as a float or a double.
             double near = value.doubleValue();
-            require(value.canConvertToLong() && (small ? (float) near : near) % 1 == 0, path, expected, value);
+            require(
+                    value.canConvertToLong() && (small ? Float.parseFloat(value.asText()) : near) % 1 == 0,
+                    path,
+                    expected,
+                    value);
             number = Math.abs(near) < EXACT_INTEGERS ? Math.round(near) : value.longValue();
         } else {
             OptionalLong time = AvroTimes.read(type, value, path);

@@ -8,6 +8,8 @@ import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.keyword.KeywordValidator;
+import com.networknt.schema.keyword.RefValidator;
 import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressions;
 import io.ottla.schemas.InvalidSchema;
@@ -39,12 +41,19 @@ final class BoundedCheck extends ExecutionContext {
     /** The validator of a {@link JsonSchema#linked linked} schema. Throws {@link InvalidSchema}. */
     static Schema compile(JsonNode linked) {
         try {
-            return SchemaRegistry.withDefaultDialect(
+            Schema schema = SchemaRegistry.withDefaultDialect(
                             SpecificationVersion.DRAFT_7,
                             builder -> builder.schemaRegistryConfig(CONFIG)
                                     .schemaLoader(loader ->
                                             loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))
                     .getSchema(linked);
+            // The document only refers to the schema, whose mistakes would else seem to be the data's.
+            for (KeywordValidator keyword : schema.getValidators()) {
+                if (keyword instanceof RefValidator root) {
+                    root.getSchemaRef().getSchema().getValidators();
+                }
+            }
+            return schema;
         } catch (RuntimeException e) {
             throw new InvalidSchema(String.valueOf(e.getMessage()));
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.schemas.InvalidSchema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.SchemaType;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protobuf and JSON Schema. */
 class PlainCodecTest {
@@ -55,6 +57,15 @@ class PlainCodecTest {
             """)
     void protobufNamesTheFieldThatDoesNotFit(String data, String message) {
         assertThatThrownBy(() -> write(PROTOBUF, data, null)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"pattern\":\"[\"}", "{\"minimum\":1,\"exclusiveMinimum\":true}"})
+    void aJsonSchemaThatCannotCompileIsNoFaultOfTheData(String property) {
+        PlainCodec codec =
+                PlainCodec.of(SchemaType.JSON, "{\"properties\":{\"v\":" + property + "}}", List.of(), false);
+
+        assertThatThrownBy(() -> codec.encode(JsonData.require("{}"), false)).isInstanceOf(InvalidSchema.class);
     }
 
     @Test

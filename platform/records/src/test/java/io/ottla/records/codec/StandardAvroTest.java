@@ -8,7 +8,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.avro.Schema;
@@ -54,6 +58,11 @@ class StandardAvroTest {
             'float'                                              | '-INF'
             'float'                                              | 0.1
             'double'                                             | 'NaN'
+            'double'                                             | 2147483647
+            'double'                                             | 1.7e12
+            'double'                                             | -0.000012
+            'float'                                              | 16777216
+            'float'                                              | 1e-9
             'double'                                             | 1e999
             {'type':'string','logicalType':'uuid'}               | 'no UUID'
             {'type':'long','logicalType':'timestamp-millis'}     | 9000000000000000
@@ -78,8 +87,52 @@ class StandardAvroTest {
         printer.flush();
 
         assertThat(codec(schema).encode(json(data), false)).isEqualTo(binary.toByteArray());
-        assertThat(JsonData.parse(codec(schema).decode(ByteBuffer.wrap(binary.toByteArray()), LIMIT)))
-                .isEqualTo(JsonData.parse(text.toByteArray()));
+        assertThat(codec(schema).decode(ByteBuffer.wrap(binary.toByteArray()), LIMIT))
+                .asString(UTF_8)
+                .isEqualTo(new String(JsonData.compact(text.toByteArray()).orElseThrow(), UTF_8));
+    }
+
+    /** The bytes of a key choose its partition. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"{'type':'map','values':'int'}", "{'type':'map','values':'int','avro.java.string':'String'}"})
+    void aMapHasTheBytesThatAvroGivesItInAnyOrder(String schema) throws IOException {
+        Random random = new Random(1);
+        for (int size = 0; size < 200; size++) {
+            List<String> members = new ArrayList<>();
+            for (int at = 0; at < size % 50; at++) {
+                members.add("'" + "ké".substring(random.nextInt(3)) + Integer.toString(random.nextInt(1 << 20), 36)
+                        + "_" + at + "':" + at);
+            }
+            Collections.shuffle(members, random);
+            String data = "{" + String.join(",", members) + "}";
+
+            assertThat(codec(schema).encode(json(data), false)).as(data).isEqualTo(byAvro(schema, data));
+        }
+    }
+
+    private static byte[] byAvro(String schema, String data) throws IOException {
+        Schema type = new Schema.Parser().parse(schema.replace('\'', '"'));
+        Object datum = new GenericDatumReader<>(type)
+                .read(null, DecoderFactory.get().jsonDecoder(type, data.replace('\'', '"')));
+        ByteArrayOutputStream binary = new ByteArrayOutputStream();
+        new GenericDatumWriter<>(type).write(datum, EncoderFactory.get().directBinaryEncoder(binary, null));
+        return binary.toByteArray();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.5", "1.00000006", "1.00000005960464477539062500001"})
+    void anIntIsNoFraction(String number) {
+        assertThatThrownBy(() -> codec("'int'").encode(json(number), false)).isInstanceOf(UnfitData.class);
+    }
+
+    @Test
+    void refusesOnRequestBytesBeyondTheirPrecision() {
+        PlainCodec price = codec("{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
+
+        assertThatThrownBy(() -> price.encode(json("'12.34'"), true)).hasMessageContaining("at most 9 digits");
+        assertThat(price.encode(json("'\\u0004Ò'"), true)).isEqualTo(price.encode(json("12.34"), true));
+        assertThat(price.encode(json("'12.34'"), false)).hasSize(5);
     }
 
     @ParameterizedTest
