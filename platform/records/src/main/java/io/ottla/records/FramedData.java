@@ -40,7 +40,7 @@ public final class FramedData {
     private boolean hindered;
     private long cachedChars;
 
-    /** Whether JSON is also checked against its schema. */
+    /** Whether JSON is also checked against its schema, and each schema against the topic's. */
     boolean checks;
 
     /** @param contexts as in {@link Payload} */
@@ -72,15 +72,19 @@ public final class FramedData {
 
     /** Whether the registry has the subject, in any context. */
     boolean hasSubject(String subject) {
-        Lookup latest = find(subject, "latest", () -> {
+        Lookup latest = latest(subject);
+        hindered |= outage != null;
+        return latest.schema() != null || !latest.contexts().isEmpty();
+    }
+
+    private Lookup latest(String subject) {
+        return find(subject, "latest", () -> {
             try {
                 return new Lookup(new KnownSchema(catalog.latest(subject)), "", List.of());
             } catch (SchemaCatalog.Missing missing) {
                 return new Lookup(null, "", catalog.namesakes(subject));
             }
         });
-        hindered |= outage != null;
-        return latest.schema() != null || !latest.contexts().isEmpty();
     }
 
     /** The reading by a schema of bytes that were guessed to be something else; empty if there is none. */
@@ -132,6 +136,11 @@ public final class FramedData {
         }
         try {
             Payload read = schema.read(subject, data, bytes.length, limit, checks);
+            KnownSchema expected = checks ? latest(subject).schema() : null;
+            if (expected != null && schema.isForeign(subject, expected, read)) {
+                read = read.withProblem("It has the " + read.format() + " schema "
+                        + schema.source(subject, null).id() + ", which does not belong to " + subject);
+            }
             return found.contexts().isEmpty() ? read : read.inOneOf(found.contexts());
         } catch (UnfitData unfit) {
             throw found.contexts().isEmpty()

@@ -14,7 +14,9 @@ import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed schema of the registry, which reads and writes keys and values. Thread-safe. */
@@ -91,6 +93,36 @@ public final class KnownSchema {
 
     boolean isIn(String subject) {
         return entry.versions().containsKey(subject);
+    }
+
+    /**
+     * Whether readers of a subject cannot expect this data: its schema is of another kind, or is another topic's type that the subject's
+     * newest schema does not mention. A subject that is named after a record may serve any topic.
+     */
+    boolean isForeign(String subject, KnownSchema newest, Payload data) {
+        Set<String> subjects = entry.versions().keySet();
+        if (subjects.stream().anyMatch(own -> own.equals(subject) || own.endsWith(":" + subject))) {
+            return false;
+        }
+        if (entry.type() != newest.entry.type()) {
+            return true;
+        }
+        return !subjects.isEmpty()
+                && subjects.stream().allMatch(own -> own.endsWith("-value") || own.endsWith("-key"))
+                && newest.codec.recordName().isPresent()
+                && Optional.ofNullable(data.schema())
+                        .map(Payload.Source::message)
+                        .or(codec::recordName)
+                        .filter(name -> !newest.mentions(name))
+                        .isPresent();
+    }
+
+    private boolean mentions(String type) {
+        Pattern word =
+                Pattern.compile("(?<!\\w)" + Pattern.quote(type.substring(type.lastIndexOf('.') + 1)) + "(?!\\w)");
+        return word.matcher(entry.text()).find()
+                || entry.references().stream()
+                        .anyMatch(one -> word.matcher(one.text()).find());
     }
 
     /** With {@code checks}, JSON that breaks its schema has a problem. */

@@ -84,8 +84,9 @@ public record Payload(
                 Set.of());
     }
 
+    /** What could not be read as it should be is no guess. */
     Payload withProblem(String reason) {
-        return new Payload(format, size, text, truncated, reason, guess, schema, omitted, contexts, branches);
+        return new Payload(format, size, text, truncated, reason, null, schema, omitted, contexts, branches);
     }
 
     Payload asGuess(String otherReading) {

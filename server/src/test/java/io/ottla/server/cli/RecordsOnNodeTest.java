@@ -122,6 +122,15 @@ class RecordsOnNodeTest {
                 .hasLineCount(1)
                 .contains("\"message\":\"Cancelled\"");
         assertThat(run(1, "produce events --subject events-valeu").err()).contains("did you mean 'events-value'?");
+
+        String repaired = file(run(0, "tail events --json --decode -n 1")
+                .out()
+                .replaceFirst("(\"decoded\":.*?\"value\":)\"[^\"]*\"", "$1{\"id\":2}"));
+        assertThat(run(1, "produce events --json --schema --file " + repaired).err())
+                .contains("Created, Cancelled", "--message");
+        run(0, "produce events --json --schema --message Cancelled --file " + repaired);
+        assertThat(run(0, "tail events --json --decode -n 1").out())
+                .contains("\"message\":\"Cancelled\"", "{\"id\":2}");
     }
 
     @Test

@@ -46,7 +46,7 @@ final class PlainProtobuf implements PlainCodec {
                 && !message.getUnknownFields().isEmpty()) {
             return Optional.of("The bytes also have the fields "
                     + message.getUnknownFields().asMap().keySet() + ", which "
-                    + message.getDescriptorForType().getFullName() + " lacks");
+                    + message.getDescriptorForType().getFullName() + " lacks or has with another type");
         }
         Collection<?> inner = value instanceof DynamicMessage message
                 ? message.getAllFields().values()

@@ -79,14 +79,16 @@ final class ReplayOptions {
                 record.headers());
     }
 
+    static boolean wasUndecoded(JsonNode decoding) {
+        return decoding.hasNonNull("problem")
+                || decoding.path("format").asText().equals("hex");
+    }
+
     private static byte @Nullable [] data(JsonNode line, String part, byte @Nullable [] written, boolean forSchema) {
         JsonNode decoded = line.path("decoded").path(part);
         JsonNode decoding = line.path("decoding").path(part);
         boolean isData = decoding.path("format").asText().startsWith("json") || LineEdits.isDecodedEdited(line, part);
-        if (forSchema
-                && !isData
-                && (decoding.hasNonNull("problem")
-                        || decoding.path("format").asText().equals("hex"))) {
+        if (forSchema && !isData && wasUndecoded(decoding)) {
             throw new UnfitData("the " + part
                     + " has no data for a schema, because it could not be decoded; put the right data into decoded."
                     + part);

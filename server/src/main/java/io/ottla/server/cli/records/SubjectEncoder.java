@@ -37,6 +37,13 @@ final class SubjectEncoder implements EncodingOptions.Encoder {
     public byte[] encode(byte[] typed, JsonNode decoding) {
         JsonNode data = JsonData.require(EncodingOptions.text(typed));
         String name = message == null ? decoding.path("message").textValue() : message;
+        if (name == null
+                && ReplayOptions.wasUndecoded(decoding)
+                && first.codec().messages().size() > 1) {
+            throw new UnfitData("the schema has the messages "
+                    + String.join(", ", first.codec().messages())
+                    + "; name one with --message, or as 'message' in the line's decoding");
+        }
         Optional<KnownSchema> own = version(decoding.path("version").asInt());
         try {
             return first.rewrite(data, name, own.orElse(first));
