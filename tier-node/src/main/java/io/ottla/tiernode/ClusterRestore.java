@@ -1,8 +1,10 @@
 package io.ottla.tiernode;
 
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.restore.SideBySide;
@@ -12,13 +14,15 @@ import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -72,9 +76,9 @@ record ClusterRestore(
         RestorePoint point =
                 RestorePoint.of(states, context.image().tiers().storeId().orElse(""));
         Shortfall shortfall = new Shortfall(saved, acceptsLoss);
-        Map<TopicPartition, Long> ends = new HashMap<>();
+        Map<TopicPartition, TierPointer> restored = new HashMap<>();
         Set<String> folders = new HashSet<>();
-        Set<String> owned = takenOver(job, store, ends, folders);
+        Set<String> owned = takenOver(job, store, restored, folders);
         List<FoundTopic> found = restorer.topics(
                 context.lostFolders(restorer, from).stream()
                         .filter(one -> !folders.contains(one))
@@ -102,16 +106,18 @@ record ClusterRestore(
             job.fail(
                     "cluster",
                     from,
-                    "the store has no topic " + topic.map(name -> name + " ").orElse("") + "of it");
+                    context.nothingOf(
+                            from,
+                            "the store has no topic "
+                                    + topic.map(name -> name + " ").orElse("") + "of it"));
             return;
         }
         for (FoundTopic one : found) {
             if (topics.restore(point.withAdopted(one), takeOver, shortfall, point)) {
                 folders.add(one.folder());
                 one.partitions()
-                        .forEach(partition -> ends.put(
-                                new TopicPartition(one.name(), partition.partition()),
-                                partition.pointer().next()));
+                        .forEach(partition -> restored.put(
+                                new TopicPartition(one.name(), partition.partition()), partition.pointer()));
             }
         }
         job.note(
@@ -123,8 +129,14 @@ record ClusterRestore(
             new SavedSchemas(context, admin).skipIds(job, states, index, false);
             if (index.isPresent()) {
                 OffsetRestore offsets =
-                        new OffsetRestore(admin, job, ends, id -> folders.contains(lost.topic(id)), topic);
-                restoreState(job, admin, states, index.get(), offsets, point.rewinding(job, ends, folders));
+                        new OffsetRestore(admin, job, restored, id -> folders.contains(lost.topic(id)), topic);
+                restoreState(
+                        job,
+                        admin,
+                        states,
+                        index.get(),
+                        offsets,
+                        point.rewinding(job, storedEnds(restorer, job, saved, found)));
             }
         }
     }
@@ -133,7 +145,8 @@ record ClusterRestore(
      * The names of the topics that an earlier run has taken over. The metadata gives their ends and folders, because this cluster deletes
      * the manifests that it has replaced.
      */
-    private Set<String> takenOver(Job job, ObjectStore store, Map<TopicPartition, Long> ends, Set<String> folders)
+    private Set<String> takenOver(
+            Job job, ObjectStore store, Map<TopicPartition, TierPointer> restored, Set<String> folders)
             throws IOException {
         Set<String> names = new HashSet<>();
         for (TopicImage one : context.tieredTopics(topic)) {
@@ -152,12 +165,46 @@ record ClusterRestore(
                 }
                 names.add(one.name());
                 folders.addAll(adopted);
-                TierContext.partitions(one)
-                        .forEach(id -> ends.put(
-                                id.topicPartition(), context.pointer(id).next()));
+                TierContext.partitions(one).forEach(id -> restored.put(id.topicPartition(), context.pointer(id)));
             }
         }
         return names;
+    }
+
+    /**
+     * Where the store's records of the lost cluster's topics end, by their folders. A topic counts whether or not this run restores it,
+     * because a later run may, and that changes no offset.
+     */
+    private Map<String, List<Long>> storedEnds(
+            Restorer restorer, Job job, Map<String, StatePart.Tiered> saved, List<FoundTopic> found)
+            throws IOException {
+        Map<String, List<Long>> ends = new HashMap<>();
+        found.forEach(one -> ends.put(one.folder(), one.ends()));
+        List<String> others = restorer.undeleted(saved.keySet().stream()
+                .filter(folder -> !ends.containsKey(folder))
+                .toList());
+        // The owner of a folder deletes the manifests that it has replaced.
+        List<Optional<TakeOver>> marks = SideBySide.ofNode().all(others, restorer::mark);
+        List<Map.Entry<String, Integer>> unseen = new ArrayList<>();
+        for (int index = 0; index < others.size(); index++) {
+            String folder = others.get(index);
+            List<Long> known = marks.get(index).map(TakeOver::ends).orElse(List.of());
+            ends.put(folder, new ArrayList<>(known));
+            IntStream.range(
+                            known.size(),
+                            Objects.requireNonNull(saved.get(folder)).logEnds().size())
+                    .forEach(number -> unseen.add(Map.entry(folder, number)));
+        }
+        List<Long> seen = SideBySide.ofNode().all(unseen, one -> {
+            job.sawPartition();
+            return restorer.partition(one.getKey() + "/" + one.getValue(), one.getValue())
+                    .pointer()
+                    .next();
+        });
+        for (int index = 0; index < unseen.size(); index++) {
+            Objects.requireNonNull(ends.get(unseen.get(index).getKey())).add(seen.get(index));
+        }
+        return ends;
     }
 
     private void restoreState(
@@ -166,7 +213,7 @@ record ClusterRestore(
             SavedStates states,
             StateIndex index,
             OffsetRestore offsets,
-            UnaryOperator<StatePart.Group> rewinding)
+            RestorePoint.Rewinding rewinding)
             throws IOException {
         LostTopics lost = LostTopics.of(states, index);
         states.visit(
@@ -175,7 +222,7 @@ record ClusterRestore(
                 part -> part.groups().forEach(group -> {
                     Set<String> changelogs = lost.changelogsByGroup().getOrDefault(group.name(), Set.of());
                     if (changelogs.isEmpty() || allOffsets) {
-                        offsets.restore(rewinding.apply(group));
+                        offsets.restore(group, rewinding);
                     } else if (group.offsets().stream()
                             .anyMatch(one -> topic.map(one.topic()::equals).orElse(true))) {
                         job.skip(

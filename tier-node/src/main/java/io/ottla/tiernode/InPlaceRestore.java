@@ -8,12 +8,14 @@ import io.ottla.limits.Capability;
 import io.ottla.storage.PartitionFolder;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.Stamp;
 import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.state.Blockage;
+import io.ottla.tier.state.StoreHistory;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.util.List;
@@ -34,8 +36,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
         TopicRestore topics = new TopicRestore(context, job, store);
         Restorer restorer = topics.restorer(topic.isEmpty());
-        Map<TopicPartition, TierStatus.PartitionRow> refusing = statuses.collect(topic).join().partitions().stream()
-                .filter(row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
+        Map<TopicPartition, TierStatus.PartitionRow> rows = statuses.collect(topic).join().partitions().stream()
                 .collect(Collectors.toMap(row -> new TopicPartition(row.topic(), row.partition()), row -> row));
         List<TopicImage> known = context.tieredTopics(topic);
         Map<TopicIdPartition, FoundPartition> inStore = TierContext.lookAt(
@@ -53,7 +54,7 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
             boolean fits = true;
             for (TopicIdPartition id : TierContext.partitions(one)) {
                 FoundPartition found = Objects.requireNonNull(inStore.get(id));
-                fits &= !adopt(topics, id, found, Optional.ofNullable(refusing.get(id.topicPartition())));
+                fits &= !adopt(topics, id, found, Optional.ofNullable(rows.get(id.topicPartition())));
             }
             if (store.folders(keys.topic(one.id()))
                     .contains(String.valueOf(one.partitions().size()))) {
@@ -109,10 +110,14 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
             TopicIdPartition id,
             FoundPartition found,
             Optional<TierStatus.PartitionRow> ofLeader) {
-        boolean leaderRefuses = ofLeader.isPresent();
+        boolean leaderRefuses = ofLeader.filter(
+                        row -> Blockage.Reason.AHEAD.label().equals(row.blocked()))
+                .isPresent();
+        Optional<Long> dropped = ofLeader.map(TierStatus.PartitionRow::dropped);
         TierPointer here = context.pointer(id);
         String name = id.topicPartition().toString();
-        if (found.pointer().version() <= here.version() + (leaderRefuses ? 0 : 1)) {
+        boolean nextCounts = leaderRefuses || (dropped.isEmpty() && mayBeForgotten(id, here, found));
+        if (found.pointer().version() <= here.version() + (nextCounts ? 0 : 1)) {
             if (leaderRefuses) {
                 topics.job()
                         .fail(
@@ -139,10 +144,25 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                             name,
                             "the store ends at offset " + found.pointer().next() + ", and the metadata knew "
                                     + here.next());
-            warnOfLoss(topics.job(), name, ofLeader.map(TierStatus.PartitionRow::dropped));
+            warnOfLoss(topics.job(), name, dropped);
         }
         topics.notes(id.topic(), found);
         return true;
+    }
+
+    /** Only a leader that has compared its log with such a manifest can tell that nothing is missing. */
+    private boolean mayBeForgotten(TopicIdPartition id, TierPointer here, FoundPartition found) {
+        int leaderEpoch = context.image()
+                .topics()
+                .topic(id.topicId())
+                .flatMap(one -> one.partition(id.partition()))
+                .orElseThrow()
+                .leaderEpoch();
+        return found.pointer()
+                .manifest()
+                .flatMap(name -> Stamp.of(name.key()))
+                .filter(stamp -> StoreHistory.mayBeForgotten(here, leaderEpoch, stamp.version(), stamp.leaderEpoch()))
+                .isPresent();
     }
 
     /** Whether the metadata has a shorter retention than the manifest, which would delete what is adopted. The job is told so. */

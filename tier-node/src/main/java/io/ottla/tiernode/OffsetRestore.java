@@ -2,6 +2,7 @@ package io.ottla.tiernode;
 
 import static io.ottla.clients.KafkaResults.result;
 
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.admin.group.GroupPositions;
 import io.ottla.tier.saved.StatePart;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,20 +34,24 @@ import org.apache.kafka.common.errors.InvalidMetadataException;
 /**
  * Commits saved offsets. An offset that a group has here already stays. Blocks.
  *
- * @param ends where the restored records of each partition end; later offsets are used again for other records
+ * @param restored where the restored records of each partition start and end; later offsets are used again for other records
  * @param isRestored whether the topic that had this id is among them
  * @param topic the only topic that is restored
  */
 record OffsetRestore(
-        Admin admin, Job job, Map<TopicPartition, Long> ends, Predicate<Uuid> isRestored, Optional<String> topic) {
+        Admin admin,
+        Job job,
+        Map<TopicPartition, TierPointer> restored,
+        Predicate<Uuid> isRestored,
+        Optional<String> topic) {
     private static final int ATTEMPTS = 10;
     private static final Duration PAUSE = Duration.ofMillis(300);
 
-    void restore(StatePart.Group group) {
+    void restore(StatePart.Group group, RestorePoint.Rewinding rewinding) {
         List<StatePart.Offset> wanted = new ArrayList<>();
         Set<String> lost = new TreeSet<>();
         for (StatePart.Offset offset : group.offsets()) {
-            if (ends.containsKey(partition(offset))
+            if (restored.containsKey(partition(offset))
                     && offset.topicId().map(isRestored::test).orElse(true)) {
                 wanted.add(offset);
             } else if (topic.map(offset.topic()::equals).orElse(true)) {
@@ -57,7 +63,7 @@ record OffsetRestore(
                 restoreSettings(group);
             }
             if (!wanted.isEmpty()) {
-                restore(group, wanted);
+                restore(group, wanted, rewinding);
             }
         } catch (KafkaException failure) {
             boolean busy = GroupPositions.hasMembers(failure);
@@ -100,7 +106,7 @@ record OffsetRestore(
         }
     }
 
-    private void restore(StatePart.Group group, List<StatePart.Offset> wanted) {
+    private void restore(StatePart.Group group, List<StatePart.Offset> wanted, RestorePoint.Rewinding rewinding) {
         Set<TopicPartition> present = present(group);
         List<StatePart.Offset> missing =
                 wanted.stream().filter(one -> !present.contains(partition(one))).toList();
@@ -114,18 +120,32 @@ record OffsetRestore(
             return;
         }
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        missing.forEach(one -> offsets.put(partition(one), new OffsetAndMetadata(capped(one), one.metadata())));
+        List<String> notes = new ArrayList<>();
+        Set<String> fromStart = new TreeSet<>();
+        for (StatePart.Offset one : missing) {
+            TierPointer log = restored.getOrDefault(partition(one), TierPointer.NONE);
+            OptionalLong earlier = rewinding.of(group, one);
+            // Without an offset in the log, a consumer would by default begin at its end.
+            long offset = Math.max(earlier.orElse(0), Math.min(one.offset(), log.start()));
+            if (earlier.isEmpty()) {
+                fromStart.add(partition(one).toString());
+            } else if (offset > log.next()) {
+                notes.add("its offset in " + partition(one) + " falls from " + offset + " to the log's end, "
+                        + log.next());
+            }
+            offsets.put(partition(one), new OffsetAndMetadata(Math.min(offset, log.next()), one.metadata()));
+        }
         if (job.executes) {
             commit(group, offsets);
         }
         job.changed("group", group.name(), Job.count(offsets.size(), "offset"));
-        missing.stream()
-                .filter(one -> capped(one) < one.offset())
-                .forEach(one -> job.note(
-                        "group",
-                        group.name(),
-                        "its offset in " + partition(one) + " falls from " + one.offset() + " to the log's end, "
-                                + capped(one)));
+        notes.forEach(note -> job.note("group", group.name(), note));
+        if (!fromStart.isEmpty()) {
+            job.note(
+                    "group",
+                    group.name(),
+                    "it starts at the first record where it had no offset yet: " + String.join(", ", fromStart));
+        }
     }
 
     private Set<TopicPartition> present(StatePart.Group group) {
@@ -136,10 +156,6 @@ record OffsetRestore(
         } catch (GroupIdNotFoundException none) {
             return Set.of();
         }
-    }
-
-    private long capped(StatePart.Offset saved) {
-        return Math.min(saved.offset(), ends.getOrDefault(partition(saved), 0L));
     }
 
     /** The coordinator may learn of a new topic a moment later. */

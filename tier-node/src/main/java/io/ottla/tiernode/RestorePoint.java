@@ -13,10 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
 
 /**
  * Up to when restored topics are whole, and the offsets from which their groups repeat work and skip none (safety rule D3). A job that went
@@ -67,20 +66,22 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
         return wholeMs;
     }
 
+    /** Takes saved offsets back. */
+    interface Rewinding {
+        /** The offset from which the group skips no work; empty if it had none there yet, so that it must read all. */
+        OptionalLong of(StatePart.Group group, StatePart.Offset newest);
+    }
+
     /**
-     * Takes a group's offsets back to those of the newest state whose records are all restored, or else of the oldest. Tells the job which.
+     * Goes back to the newest state whose records are all in the store, or else to the oldest. Tells the job which.
      *
-     * @param ends where the restored records of each partition end
-     * @param folders those of the restored topics
+     * @param ends where the store's records of partition n end at index n, for each topic folder that is not deleted
      */
-    UnaryOperator<StatePart.Group> rewinding(Job job, Map<TopicPartition, Long> ends, Set<String> folders)
-            throws IOException {
+    Rewinding rewinding(Job job, Map<String, List<Long>> ends) throws IOException {
         Optional<Saved> stored =
-                saved.stream().filter(state -> isRestored(state, ends, folders)).findFirst();
-        if (saved.isEmpty()
-                || stored.filter(state -> state.index().equals(saved.get(0).index()))
-                        .isPresent()) {
-            return group -> group;
+                saved.stream().filter(state -> isStored(state, ends)).findFirst();
+        if (saved.isEmpty() || stored.equals(Optional.of(saved.get(0)))) {
+            return (group, newest) -> OptionalLong.of(newest.offset());
         }
         Saved chosen = stored.orElse(saved.get(saved.size() - 1));
         job.note(
@@ -91,40 +92,39 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                         + (stored.isPresent()
                                 ? ", because the store lacks later records. They repeat work, and skip none"
                                 : ", the oldest that the store has. It lacks records from before then, so reset the groups that wrote those"));
-        Map<List<Object>, Long> earlier = new HashMap<>();
-        // A group that is younger than the chosen state gets its oldest offsets.
-        for (Saved state : saved.subList(1, saved.indexOf(chosen) + 1)) {
-            states.visit(
-                    state.index(),
-                    StateIndex.Kind.GROUPS,
-                    part -> part.groups()
-                            .forEach(group -> group.offsets()
-                                    .forEach(offset ->
-                                            earlier.merge(place(group, offset), offset.offset(), Math::min))));
+        Map<List<Object>, Long> least = new HashMap<>();
+        visitOffsets(chosen, least::put);
+        // A group that was reset since then had that work still to do.
+        for (Saved later : saved.subList(0, saved.indexOf(chosen))) {
+            visitOffsets(
+                    later, (place, offset) -> least.computeIfPresent(place, (same, known) -> Math.min(known, offset)));
         }
-        return group -> new StatePart.Group(
-                group.name(),
-                group.share(),
-                group.offsets().stream()
-                        .map(one -> new StatePart.Offset(
-                                one.topic(),
-                                one.topicId(),
-                                one.partition(),
-                                Math.min(one.offset(), earlier.getOrDefault(place(group, one), one.offset())),
-                                one.metadata()))
-                        .toList(),
-                group.settings());
+        return (group, newest) -> {
+            Long offset = least.get(place(group, newest));
+            return offset == null ? OptionalLong.empty() : OptionalLong.of(offset);
+        };
+    }
+
+    private void visitOffsets(Saved state, BiConsumer<List<Object>, Long> visitor) throws IOException {
+        states.visit(
+                state.index(),
+                StateIndex.Kind.GROUPS,
+                part -> part.groups()
+                        .forEach(group ->
+                                group.offsets().forEach(one -> visitor.accept(place(group, one), one.offset()))));
     }
 
     private static List<Object> place(StatePart.Group group, StatePart.Offset offset) {
         return List.of(group.name(), offset.topic(), offset.topicId(), offset.partition());
     }
 
-    private static boolean isRestored(Saved state, Map<TopicPartition, Long> ends, Set<String> folders) {
-        return folders.stream()
-                .flatMap(folder -> Optional.ofNullable(state.topics().get(folder)).stream())
-                .allMatch(topic -> IntStream.range(0, topic.logEnds().size())
-                        .allMatch(number -> topic.isWithin(
-                                number, ends.getOrDefault(new TopicPartition(topic.name(), number), 0L))));
+    private static boolean isStored(Saved state, Map<String, List<Long>> ends) {
+        return state.topics().entrySet().stream().allMatch(topic -> {
+            List<Long> stored = ends.get(topic.getKey());
+            return stored == null
+                    || IntStream.range(0, topic.getValue().logEnds().size())
+                            .allMatch(number ->
+                                    topic.getValue().isWithin(number, number < stored.size() ? stored.get(number) : 0));
+        });
     }
 }

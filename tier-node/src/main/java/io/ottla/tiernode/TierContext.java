@@ -62,6 +62,14 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
                 : restorer.folders(lost);
     }
 
+    /** Why a command has found nothing of a lost cluster. */
+    String nothingOf(String clusterId, String why) {
+        return clusterId.equals(node.clusterId())
+                ? "this is this cluster's own id, and the store has no such topic of a lost cluster with that id."
+                        + " After a recovery or the restore of a backup, run 'ottla tier restore --in-place'"
+                : why;
+    }
+
     LogConfig logConfig(TopicImage topic) {
         return TopicSettings.toLogConfig(
                 image().config(ConfigResource.topic(topic.name())),

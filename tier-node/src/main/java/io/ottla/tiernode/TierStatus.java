@@ -32,7 +32,7 @@ public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List
      * @param lagMs for how long the oldest of them has been due
      * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all. Version 0.2.0 does not tell it
      * @param blocked the kind of the reason: one of {@link Blockage.Reason}, or {@code leader}
-     * @param dropped how many records of the leader a restore in place would drop; null unless the store is ahead
+     * @param dropped how many records of the leader a restore in place would drop; null unless it has compared its log with a newer manifest
      */
     public record PartitionRow(
             String topic,

@@ -53,6 +53,9 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
             job.fail("topic", topic.name(), "it is not created, because the store is not whole");
             return false;
         }
+        if (!namesOwner(topic, takeOver)) {
+            return false;
+        }
         if (job.executes && takeOver) {
             topic.markTakenOver(store, context.node().clusterId());
         }
@@ -82,6 +85,33 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                     "it had " + wanted + " replicas, and this cluster has " + Job.count(replicas, "broker"));
         }
         topic.partitions().forEach(one -> notes(topic.name(), one));
+        return true;
+    }
+
+    /** Tells the job if another cluster has taken the topic over (safety rule D2). Returns whether the work may go on. */
+    boolean namesOwner(FoundTopic topic, boolean takeOver) {
+        Optional<String> rival =
+                topic.mark().flatMap(mark -> mark.rivalOf(context.node().clusterId(), topic.folders()));
+        if (rival.isPresent()) {
+            String taken = "the cluster " + rival.get()
+                    + " has taken its objects over, and deletes them when they expire or it deletes the topic";
+            if (takeOver) {
+                job.fail(
+                        "topic",
+                        topic.name(),
+                        taken + ". If that cluster is lost, restore with --from " + rival.get()
+                                + ". If it is gone and you need none of its records, delete "
+                                + Keys.takeOver(topic.folder()));
+                return false;
+            }
+            job.note("topic", topic.name(), taken + ". Its newer records come only with --from " + rival.get());
+        } else if (topic.mark().filter(mark -> mark.owner().isEmpty()).isPresent()) {
+            job.note(
+                    "topic",
+                    topic.name(),
+                    "a cluster has taken its objects over before, and the store does not say which."
+                            + " If that one still runs, it deletes them as they expire");
+        }
         return true;
     }
 

@@ -4,6 +4,7 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.Indexes;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Inheritance;
@@ -50,7 +51,15 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
                 .filter(one -> context.image().tiers().topic(one.id()).adopted().stream()
                         .anyMatch(folder -> folder.startsWith(from + "/")))
                 .toList();
-        owners.forEach(one -> job.skip("topic", one.name(), "it owns its objects already"));
+        for (TopicImage one : owners) {
+            Indexes.uncached(store)
+                    .otherOwner(
+                            keys.clusterId(),
+                            context.image().tiers().topic(one.id()).adopted())
+                    .ifPresentOrElse(
+                            why -> job.fail("topic", one.name(), why),
+                            () -> job.skip("topic", one.name(), "it owns its objects already"));
+        }
         List<FoundTopic> found = restorer.topics(
                 context.lostFolders(restorer, from).stream()
                         .filter(folder -> !owned.contains(folder))
@@ -58,7 +67,10 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
                 name -> topic.map(name::equals).orElse(true));
         if (found.isEmpty() && owners.isEmpty()) {
             job.fail(
-                    "cluster", from, "the store has no such cluster or topic; 'ottla tier restore' lists its clusters");
+                    "cluster",
+                    from,
+                    context.nothingOf(
+                            from, "the store has no such cluster or topic; 'ottla tier restore' lists its clusters"));
         }
         RestorePoint point = RestorePoint.of(
                 new SavedStates(store, new Keys(from)),
@@ -94,6 +106,9 @@ record TopicTakeOver(TierContext context, String from, Optional<String> topic, b
         Job job = topics.job();
         if (!topics.context().hasRepairLevel()) {
             job.fail("topic", found.name(), TierContext.needsRepairLevel("taking over a restored topic"));
+            return;
+        }
+        if (!topics.namesOwner(found, true)) {
             return;
         }
         TieredTopic tiered = topics.context().image().tiers().topic(existing.id());

@@ -39,7 +39,7 @@ public final class TierTarget implements FuzzTarget {
                     List.of(new Summary.Chunk(0, new BatchRange(0, 10, 0, 4096, 99, 7))),
                     List.of(new AbortedTransaction(1, 2, 3, 4)),
                     new byte[] {1, 2, 3}),
-            new TakeOver(List.of(3L, 0L), Optional.of("owner")));
+            new TakeOver(List.of(3L, 0L), Optional.of("owner"), List.of(7L, 0L)));
 
     @Override
     public List<byte[]> seeds() throws IOException {

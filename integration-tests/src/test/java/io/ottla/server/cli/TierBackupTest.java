@@ -290,4 +290,44 @@ class TierBackupTest {
             warnings.awaitNone();
         }
     }
+
+    @Test
+    void afterARecoveryOneUploadIsAheadUnlessTheLogHasItsRecords() throws Exception {
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            // A store that lacks the committed manifest is ahead in any case.
+            String keepsManifests = "file.delete.delay.ms=3600000";
+            TieredTopic behind = TieredTopic.create(cluster, admin, "behind", List.of(1), keepsManifests)
+                    .write(0, 5);
+            TieredTopic whole = TieredTopic.create(cluster, admin, "whole", List.of(1), keepsManifests)
+                    .write(0, 5);
+            operator.tier(1, 0, "flush");
+            whole.write(5, 10);
+            Path data = logsOf(admin).getParent();
+            cluster.stopBroker(1);
+            copy(data, folder.resolve("backup"));
+            cluster.startBroker(1);
+            behind.write(5, 10);
+            operator.tier(1, 0, "flush");
+            cluster.stopBroker(1);
+            Files.move(data, folder.resolve("lost"));
+            copy(folder.resolve("backup"), data);
+            Ran recovered = Ran.command("cluster recover --execute --data " + data, "");
+            assertThat(recovered.exitCode()).as(recovered.output()).isZero();
+            cluster.startBroker(1);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 0, "status --topic behind"))
+                            .contains("ahead:", "writes are refused"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(operator.tier(1, 0, "restore --in-place"))
+                            .contains("behind-0: the store ends at offset 10", "whole: the store is not ahead"));
+            assertThat(operator.tier(1, 0, "status --topic whole")).doesNotContain("ahead");
+            assertThat(whole.write(10, 15).flushToStore().readFrom(0)).isEqualTo(numbers(0, 15));
+
+            operator.tier(1, 0, "restore --in-place --execute");
+            assertThat(behind.write(10, 15).readFrom(0)).isEqualTo(numbers(0, 15));
+        }
+    }
 }

@@ -94,7 +94,7 @@ class TierCommandsTest {
                             1,
                             "restore --from "
                                     + admin.describeCluster().clusterId().get() + root))
-                    .contains("the store has no");
+                    .contains("this cluster's own id", "the store has no", "--in-place");
             assertThat(operator.tier(2, 1, restore + " --topic none")).contains("the store has no topic none");
             assertThat(operator.tier(2, 1, "restore --execute --from " + lost + as("bob")))
                     .contains("allows ALTER on cluster");
@@ -185,7 +185,6 @@ class TierCommandsTest {
             admin.alterConsumerGroupOffsets("earlier", Map.of(taken.partition(), new OffsetAndMetadata(4)))
                     .all()
                     .get();
-            events.write(3_000, 3_020);
             for (String name : List.of("plain", "c-configs", "c-offsets", "c-status")) {
                 operator.run(0, "topic create " + name);
             }
@@ -204,6 +203,9 @@ class TierCommandsTest {
             admin.alterShareGroupOffsets("queue", Map.of(events.partition(), 9L))
                     .all()
                     .get();
+            // Groups get the offsets of a state whose records are all in the store.
+            operator.tier(1, 0, "flush");
+            events.write(3_000, 3_020);
             Path schema = Files.writeString(folder.resolve("text.avsc"), "\"string\"");
             assertThat(new OttlaCli(Console.ofProcess(), "schema")
                             .execute("schema", "register", "text", schema.toString(), "--url", cluster.httpUrl()))

@@ -157,8 +157,18 @@ class TierRestoreTest {
                 admin.alterConsumerGroupOffsets("job", Map.of(orders.partition(), new OffsetAndMetadata(end)))
                         .all()
                         .get();
+                if (end > 400) {
+                    admin.alterConsumerGroupOffsets("young", Map.of(orders.partition(), new OffsetAndMetadata(end)))
+                            .all()
+                            .get();
+                }
                 operator.tier(1, 0, end <= 200 ? "flush" : "flush --topic orders");
             }
+            orders.deleteBefore(3);
+            orders.write(700, 710).flushToStore();
+            assertThat(operator.tier(1, 1, restore)).contains("this cluster's own id", "--in-place");
+            assertThat(operator.tier(1, 1, restore.replace("restore", "take-over")))
+                    .contains("this cluster's own id", "--in-place");
             afterFirstLoss = Instant.ofEpochMilli(timestampOf(invoices, 300));
             // A new manifest copies nothing.
             List<Path> before = files(invoices.folderIn(store()).resolve("0/m"), "");
@@ -172,16 +182,41 @@ class TierRestoreTest {
             String said = new Operator(cluster).tier(1, 0, restore);
 
             assertThat(new TieredTopic(cluster, admin, "invoices").readFrom(1)).isEqualTo(numbers(1, 200));
-            assertThat(admin.listConsumerGroupOffsets("job")
-                            .partitionsToOffsetAndMetadata()
-                            .get()
-                            .values())
-                    .extracting(OffsetAndMetadata::offset)
-                    .containsExactly(200L);
-            assertThat(said).contains("They repeat work, and skip none");
+            assertThat(offsetsOf(admin, "job")).containsExactly(200L);
+            assertThat(offsetsOf(admin, "young")).containsExactly(3L);
+            assertThat(said)
+                    .contains(
+                            "They repeat work, and skip none",
+                            "young: it starts at the first record where it had no offset yet: orders-0");
             assertThat(Instant.parse(said.replaceAll("(?s).*invoices: it is whole up to ([^;]+);.*", "$1")))
                     .isBefore(afterFirstLoss);
         }
+        try (OttlaCluster cluster = nodes().start();
+                Admin admin = admin(cluster)) {
+            Operator operator = new Operator(cluster);
+            TieredTopic.create(cluster, admin, "invoices", List.of(1));
+            assertThat(operator.tier(1, 1, restore)).contains("another topic of that name");
+            assertThat(offsetsOf(admin, "job")).containsExactly(200L);
+
+            admin.deleteConsumerGroups(List.of("job")).all().get();
+            operator.tier(1, 0, restore + " --topic orders");
+            assertThat(offsetsOf(admin, "job")).containsExactly(200L);
+
+            // New records at the lost ones' offsets make no later state whole.
+            admin.deleteConsumerGroups(List.of("job")).all().get();
+            admin.deleteTopics(List.of("invoices")).all().get();
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> operator.tier(1, 0, restore + " --topic invoices --take-over"));
+            new TieredTopic(cluster, admin, "invoices").write(200, 800).flushToStore();
+            operator.tier(1, 0, restore);
+            assertThat(offsetsOf(admin, "job")).containsExactly(200L);
+        }
+    }
+
+    private static List<Long> offsetsOf(Admin admin, String group) throws Exception {
+        return admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get().values().stream()
+                .map(OffsetAndMetadata::offset)
+                .toList();
     }
 
     private static long timestampOf(TieredTopic topic, long offset) {
@@ -265,6 +300,56 @@ class TierRestoreTest {
                         .until(() -> taken.stream()
                                 .allMatch(one -> files(one, ".log").isEmpty()));
             }
+        }
+    }
+
+    @Test
+    void aSecondTakeOverNamesTheOwnerAndAFormerOwnerDeletesNothing() throws Exception {
+        String from;
+        Path taken;
+        try (OttlaCluster old = nodes().start();
+                Admin admin = admin(old)) {
+            from = " --execute --from " + admin.describeCluster().clusterId().get();
+            taken = TieredTopic.create(old, admin, "ledger", List.of(1), "file.delete.delay.ms=3600000")
+                    .write(0, 2_000)
+                    .flushToStore()
+                    .folderIn(store());
+        }
+        try (OttlaCluster first = nodes().start();
+                Admin ofFirst = admin(first);
+                OttlaCluster second = nodes().start();
+                Admin ofSecond = admin(second)) {
+            String owner =
+                    "the cluster " + ofFirst.describeCluster().clusterId().get() + " has taken";
+            new Operator(first).tier(1, 0, "restore --take-over" + from);
+            Operator operator = new Operator(second);
+            assertThat(operator.tier(1, 1, "restore --take-over" + from)).contains(owner);
+            assertThat(operator.tier(1, 0, "restore" + from)).contains(owner);
+            assertThat(operator.tier(1, 1, "take-over --stopped" + from)).contains(owner);
+
+            Files.delete(taken.resolve("taken-over"));
+            operator.tier(1, 0, "take-over --stopped" + from);
+            assertThat(new Operator(first).tier(1, 1, "take-over --stopped" + from))
+                    .contains(ofSecond.describeCluster().clusterId().get());
+            TieredTopic ledger = new TieredTopic(first, ofFirst, "ledger")
+                    .write(2_000, 2_010)
+                    .flushToStore();
+            Path own = store().resolve(ofFirst.describeCluster().clusterId().get())
+                    .resolve(ledger.description().topicId().toString());
+            ledger.set("file.delete.delay.ms=1");
+            ledger.deleteBefore(2_010);
+            await().atMost(PATIENCE).until(() -> files(own, ".log").isEmpty());
+            ofFirst.deleteTopics(List.of("ledger")).all().get();
+            await().atMost(PATIENCE).until(() -> files(own, "").equals(List.of(own.resolve("deleted"))));
+
+            assertThat(taken.resolve("deleted")).doesNotExist();
+            operator.tier(1, 0, "check --records");
+            assertThat(new TieredTopic(second, ofSecond, "ledger").readFrom(0)).isEqualTo(numbers(0, 2_000));
+
+            // An owner soon deletes the manifests that it has replaced.
+            Files.move(taken.resolve("0/m"), folder.resolve("replaced"));
+            assertThat(new Operator(first).tier(1, 1, "restore" + from))
+                    .contains("--from " + ofSecond.describeCluster().clusterId().get());
         }
     }
 

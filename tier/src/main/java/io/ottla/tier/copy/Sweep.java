@@ -74,7 +74,7 @@ public final class Sweep {
                         .map(this::listed),
                 key.isPresent() && isMissing(key.get()) && committed.get().version() == pointer.version(),
                 leader.get(),
-                indexes.otherOwner(folder.substring(0, folder.lastIndexOf('/'))));
+                indexes.otherOwner(Keys.topicOf(folder)));
     }
 
     private StoreHistory.Listed listed(Stamp stamp) {
@@ -113,7 +113,7 @@ public final class Sweep {
                         "{}: keeping this manifest and its records until the log start has passed them."
                                 + " A former leader did not commit it, or a copy of this cluster uses the same store and must be stopped",
                         key));
-        List<StoredObject> unnamed = unnamed(pointer, named, adopted);
+        List<StoredObject> unnamed = unnamed(pointer, named, owns(adopted) ? adopted : List.of());
         // Manifests go first, so that a restore finds none whose entries are gone.
         for (boolean manifests : List.of(true, false)) {
             progress.step();
@@ -127,6 +127,14 @@ public final class Sweep {
                 unnamed.stream().mapToLong(StoredObject::bytes).sum(),
                 unnamed.size() < MAX_KEYS,
                 firstHole(pointer));
+    }
+
+    /** Whether these folders of the partition, which it has taken over, are still this cluster's. Warns if not. */
+    public boolean owns(List<String> adopted) throws IOException {
+        Optional<String> otherOwner = indexes.otherOwner(
+                Keys.clusterOf(folder), adopted.stream().map(Keys::topicOf).toList());
+        otherOwner.ifPresent(why -> LOG.warn("{}: {}", folder, why));
+        return otherOwner.isEmpty();
     }
 
     /** Nobody may read a lost object for months, and by then no versioned bucket has it. */
@@ -165,7 +173,7 @@ public final class Sweep {
     }
 
     private long takenOver(String adopted) throws IOException {
-        return indexes.takeOver(adopted.substring(0, adopted.lastIndexOf('/')))
+        return indexes.takeOver(Keys.topicOf(adopted))
                 .map(taken -> taken.version(adopted))
                 .orElse(Long.MAX_VALUE);
     }

@@ -114,6 +114,16 @@ public record Keys(String clusterId) {
         return stem + ".page";
     }
 
+    /** The id of the cluster in whose folder a key or folder lies. */
+    public static String clusterOf(String key) {
+        return key.substring(0, key.indexOf('/'));
+    }
+
+    /** The folder of the topic that a partition's folder belongs to. */
+    public static String topicOf(String partitionFolder) {
+        return partitionFolder.substring(0, partitionFolder.lastIndexOf('/'));
+    }
+
     /** The folder of the partition that an object belongs to. */
     public static String partitionOf(String key) {
         return key.substring(0, Math.max(0, key.lastIndexOf('/', key.lastIndexOf('/') - 1)));

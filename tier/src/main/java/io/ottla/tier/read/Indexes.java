@@ -121,6 +121,18 @@ public final class Indexes {
                         + Keys.takeOver(topicFolder));
     }
 
+    /** Why this cluster must delete nothing in the folders that a topic has taken over: another owns one of them now (safety rule D2). */
+    public Optional<String> otherOwner(String clusterId, List<String> adopted) throws IOException {
+        for (String folder : adopted) {
+            Optional<String> rival = takeOver(folder).flatMap(taken -> taken.rivalOf(clusterId, adopted));
+            if (rival.isPresent()) {
+                return Optional.of("the cluster " + rival.get() + " has taken the folder " + folder
+                        + " over too, and may delete its records. This cluster deletes none of them");
+            }
+        }
+        return Optional.empty();
+    }
+
     private <T extends Record> T cached(String key, int checksum, Class<T> type) throws IOException {
         Optional<T> known = cache.find(key, type);
         if (known.isPresent()) {

@@ -22,8 +22,14 @@ import java.util.stream.Stream;
  * @param newest the manifest that was written last; it has the topic's name and settings
  * @param partitions partition n at index n
  * @param adopted the topic folders that it has taken over
+ * @param mark says that a cluster has taken it over
  */
-public record FoundTopic(String folder, Manifest newest, List<FoundPartition> partitions, List<String> adopted) {
+public record FoundTopic(
+        String folder,
+        Manifest newest,
+        List<FoundPartition> partitions,
+        List<String> adopted,
+        Optional<TakeOver> mark) {
     /** The topic's name. */
     public String name() {
         return newest.topic().name();
@@ -36,10 +42,15 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
                 .toList();
     }
 
+    /** The first offset that the store lacks of partition n at index n. */
+    public List<Long> ends() {
+        return partitions.stream().map(one -> one.pointer().next()).toList();
+    }
+
     /** Puts the object that limits a take-over to what was found. It must be there before the topic is created. */
     public void markTakenOver(ObjectStore store, String owner) throws IOException {
         TakeOver taken = new TakeOver(
-                partitions.stream().map(one -> one.pointer().version()).toList(), Optional.of(owner));
+                partitions.stream().map(one -> one.pointer().version()).toList(), Optional.of(owner), ends());
         store.put(Keys.takeOver(folder), Content.of(TierCodec.encode(taken)));
     }
 
@@ -70,7 +81,8 @@ public record FoundTopic(String folder, Manifest newest, List<FoundPartition> pa
                 folder,
                 newest,
                 partitions,
-                Stream.concat(adopted.stream(), more.stream()).distinct().toList());
+                Stream.concat(adopted.stream(), more.stream()).distinct().toList(),
+                mark);
     }
 
     /** The topic folders that have its records, besides its own. */

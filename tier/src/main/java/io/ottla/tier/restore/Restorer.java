@@ -4,9 +4,11 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -120,13 +122,15 @@ public final class Restorer {
         }
         Map<String, FoundTopic> byName = new TreeMap<>();
         for (Begun one : begun) {
-            topic(one.folder(), one.found()).ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
+            topic(one.folder(), one.found(), one.mark())
+                    .ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
         }
         return List.copyOf(byName.values());
     }
 
     /** A topic folder of which enough partitions were seen to know its name. */
-    private record Begun(String folder, Map<Integer, FoundPartition> found, List<Integer> unseen) {}
+    private record Begun(
+            String folder, Map<Integer, FoundPartition> found, List<Integer> unseen, Optional<TakeOver> mark) {}
 
     /** Empty if the folder's topic is not wanted. */
     private Optional<Begun> begin(String folder, Predicate<String> wanted) throws IOException {
@@ -143,7 +147,17 @@ public final class Restorer {
         }
         return named.filter(one -> !wanted.test(one.topic().name())).isPresent()
                 ? Optional.empty()
-                : Optional.of(new Begun(folder, found, List.copyOf(numbers)));
+                : Optional.of(new Begun(folder, found, List.copyOf(numbers), mark(folder)));
+    }
+
+    /** Who has taken a topic's folder over, and what. A damaged mark says neither, and stops no restore. */
+    public Optional<TakeOver> mark(String folder) throws IOException {
+        try {
+            return indexes.takeOver(folder);
+        } catch (StoreException failure) {
+            failure.rethrowUnlessOfObject();
+            return Optional.of(new TakeOver(List.of(), Optional.empty(), List.of()));
+        }
     }
 
     private FoundPartition kept(String topicFolder, int number) throws IOException {
@@ -156,14 +170,20 @@ public final class Restorer {
         return first ? one : other;
     }
 
-    private Optional<FoundTopic> topic(String folder, Map<Integer, FoundPartition> found) throws IOException {
+    private Optional<FoundTopic> topic(String folder, Map<Integer, FoundPartition> found, Optional<TakeOver> mark)
+            throws IOException {
         List<Manifest> manifests =
                 found.values().stream().flatMap(one -> one.manifest().stream()).toList();
         if (manifests.isEmpty()) {
             found.values().stream()
                     .filter(one -> one.state() == FoundPartition.State.INCOMPLETE)
                     .findFirst()
-                    .ifPresent(one -> unreadable.accept(folder, String.join("; ", one.notes())));
+                    .ifPresent(one -> unreadable.accept(
+                            folder,
+                            mark.flatMap(TakeOver::owner)
+                                    .map(id -> "the cluster " + id
+                                            + " has taken it over; its topic comes back with --from " + id)
+                                    .orElse(String.join("; ", one.notes()))));
         }
         int count = manifests.stream()
                 .mapToInt(one -> one.topic().partitions())
@@ -176,7 +196,7 @@ public final class Restorer {
         }
         return manifests.stream()
                 .max(Comparator.comparingLong(Manifest::writtenMs))
-                .map(newest -> new FoundTopic(folder, newest, partitions, List.of())
+                .map(newest -> new FoundTopic(folder, newest, partitions, List.of(), mark)
                         .owning(manifests.stream()
                                 .flatMap(one -> one.adopted().stream())
                                 .toList()));

@@ -23,6 +23,34 @@ public record StoreHistory(
         Optional<String> otherOwner) {
     private static final String REPAIR = "put it back, or run 'ottla tier repair'";
 
+    /** A cluster that goes back in time raises every leader epoch by at least so much (safety rule D1). */
+    private static final int SKIPPED_EPOCHS = 100_000;
+
+    /**
+     * Whether a manifest may be a commit that the metadata has forgotten, although it has only the next version. An earlier leader has
+     * written it, and the cluster has gone back in time since its last commit. The manifest's own epoch cannot show that, because an
+     * earlier return to the same backup has skipped almost as far.
+     */
+    public static boolean mayBeForgotten(TierPointer tier, int leaderEpoch, long version, int writtenInEpoch) {
+        int beforeSkip = leaderEpoch - SKIPPED_EPOCHS;
+        return version > tier.version()
+                && writtenInEpoch < leaderEpoch
+                && tier.cut().isEmpty()
+                && tier.manifest().map(last -> last.isWrittenBy(beforeSkip)).orElse(beforeSkip >= 0);
+    }
+
+    /** The same for the greatest manifest. */
+    public boolean mayBeForgotten(TierPointer tier) {
+        return newest().filter(one -> mayBeForgotten(tier, leader.epoch(), one.version(), one.leaderEpoch()))
+                .isPresent();
+    }
+
+    /** The objection to a store that is ahead. */
+    public String ahead(TierPointer tier) {
+        return "the store has manifest " + newestVersion() + ", and the metadata knows only " + tier.version()
+                + "; 'ottla tier restore --in-place' adopts what the store has";
+    }
+
     /** Whether an {@link #objection} is one that a repair ends, and no restore in place. */
     public static boolean isOfLostManifest(String objection) {
         return objection.endsWith(REPAIR);
@@ -78,8 +106,7 @@ public record StoreHistory(
         }
         long newestVersion = newestVersion();
         if (newestVersion > tier.version() + 1 || (newestVersion > tier.version() && localStart > tier.next())) {
-            return Optional.of("the store has manifest " + newestVersion + ", and the metadata knows only "
-                    + tier.version() + "; 'ottla tier restore --in-place' adopts what the store has");
+            return Optional.of(ahead(tier));
         }
         Optional<String> ofCopy = ofOtherTerms()
                 .filter(this::isForeign)

@@ -129,8 +129,7 @@ final class LedPartition {
         if (!now.topic().enabled()) {
             return;
         }
-        Optional<String> objection =
-                listed.flatMap(found -> found.history().objection(now.pointer(), now.localStart()));
+        Optional<String> objection = listed.flatMap(found -> found.objection(now));
         if (trustsRetention(objection)) {
             now.log().ifPresent(log -> wantStart(start(now, log, listed.isPresent() && objection.isEmpty())));
         }
@@ -155,7 +154,7 @@ final class LedPartition {
                 failure = Optional.empty();
             }
         }
-        Optional<Listing.Ahead> ahead = listed.flatMap(Listing::ahead);
+        Optional<Listing.Ahead> ahead = listed.flatMap(found -> found.ahead(now));
         Optional<LogView> view = now.log().map(Situation.Log::view);
         boolean refuses = ahead.isPresent()
                 && view.isPresent()
@@ -225,12 +224,13 @@ final class LedPartition {
                     failure = Optional.empty();
                     if (!ended) {
                         host.storeAhead(
-                                id, found.ahead().map(one -> new PartitionHandle.StoreAhead(history, one.end())));
+                                id,
+                                found.compared()
+                                        .filter(Listing.Ahead::hasMore)
+                                        .map(one -> new PartitionHandle.StoreAhead(history, one.end())));
                     }
                     working = false;
-                    boolean objects = found.history()
-                            .objection(now.pointer(), now.localStart())
-                            .isPresent();
+                    boolean objects = found.objection(now).isPresent();
                     retryAtMs = host.uptimeMs() + (objects ? RECHECK_MS : 0);
                     lookAgain.run();
                 });

@@ -12,17 +12,29 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** What a leader has found out about its partition's folder (safety rule T13). */
-record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
+record Listing(StoreHistory history, Optional<Listing.Ahead> compared) {
     /**
      * The newest manifest of a store that is ahead of the metadata.
      *
      * @param end the first offset that it lacks
      * @param lostFrom the first offset of the leader's log that its adoption would drop, or {@link Adoption#NOTHING_LOST}
+     * @param hasMore whether it has records that the leader's log lacks
      */
-    record Ahead(String manifest, long end, long lostFrom) {
+    record Ahead(String manifest, long end, long lostFrom, boolean hasMore) {
         long droppedRecords(LogView log) {
             return Math.max(0, log.logEndOffset() - lostFrom);
         }
+    }
+
+    /** Why the leader must write and delete nothing. A forgotten commit is no reason if the log has its records. */
+    Optional<String> objection(Situation now) {
+        return history.objection(now.pointer(), now.localStart())
+                .or(() -> ahead(now).filter(Ahead::hasMore).map(one -> history.ahead(now.pointer())));
+    }
+
+    /** The comparison, until the metadata has caught up with it. */
+    Optional<Ahead> ahead(Situation now) {
+        return compared.filter(one -> history.newestVersion() > now.pointer().version());
     }
 
     /** Compares the log with a store that is ahead, unless an earlier listing has done so. Waits for the store. */
@@ -31,13 +43,13 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
         TierPointer pointer = now.pointer();
         if (history.newestVersion() <= pointer.version()
                 || history.otherOwner().isPresent()
-                || history.objection(pointer, now.localStart()).isEmpty()
+                || (history.objection(pointer, now.localStart()).isEmpty() && !history.mayBeForgotten(pointer))
                 || now.log().isEmpty()) {
             return new Listing(history, Optional.empty());
         }
         String key = history.newest().orElseThrow().key();
         Optional<Ahead> known =
-                earlier.flatMap(Listing::ahead).filter(one -> one.manifest().equals(key));
+                earlier.flatMap(Listing::compared).filter(one -> one.manifest().equals(key));
         try {
             return new Listing(
                     history,
@@ -49,7 +61,7 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
             if (StoreKeeper.isOfWholeStore(failure)) {
                 throw failure;
             }
-            // The objection stands, and a check or a restore names the damage.
+            // An objection stands, and a check or a restore names the damage.
             return new Listing(history, Optional.empty());
         }
     }
@@ -62,7 +74,8 @@ record Listing(StoreHistory history, Optional<Listing.Ahead> ahead) {
             adoption = adoption.compared(new Comparison(indexes, catalog, log).firstDifference());
         }
         // Records may come in until the leader hears of this.
-        long lateFrom = log.logEndOffset() < adopted.next() ? log.logEndOffset() : Adoption.NOTHING_LOST;
-        return new Ahead(key, adopted.next(), Math.min(adoption.lostFrom(), lateFrom));
+        boolean isShort = log.logEndOffset() < adopted.next();
+        long lateFrom = isShort ? log.logEndOffset() : Adoption.NOTHING_LOST;
+        return new Ahead(key, adopted.next(), Math.min(adoption.lostFrom(), lateFrom), isShort || adoption.differs());
     }
 }

@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicIdPartition;
  * @param lagBytes their size
  * @param lagMs for how long the oldest of them has been due
  * @param unstoredMs the age of the oldest record that the store lacks; 0 if it has all
- * @param dropped how many records of the log an adoption of the store would drop; empty unless the store is ahead
+ * @param dropped how many records of the log an adoption of the store would drop; empty unless the leader has compared its log with a newer manifest
  */
 public record PartitionStatus(
         TopicIdPartition id,

@@ -142,14 +142,13 @@ final class PartitionSweeps {
     }
 
     /** Whether the store still fits the metadata. If not, sweeps take over, and tell why. From any thread. */
-    private boolean mayDelete(Indexes indexes) throws IOException {
-        Optional<String> found = new Sweep(indexes, folder, this::pointer, this::leader)
-                .history()
-                .objection(pointer(), 0);
-        if (found.isPresent()) {
+    private boolean mayDelete(Indexes indexes, List<String> adopted) throws IOException {
+        Sweep sweep = new Sweep(indexes, folder, this::pointer, this::leader);
+        boolean fits = sweep.history().objection(pointer(), 0).isEmpty() && sweep.owns(adopted);
+        if (!fits) {
             shared.host().after(0, () -> planIn(0));
         }
-        return found.isEmpty();
+        return fits;
     }
 
     /** From any thread. */
@@ -182,7 +181,9 @@ final class PartitionSweeps {
         List<String> keys = Stream.concat(result.dropped().stream(), abandoned.stream())
                 .filter(key -> Keys.partitionOf(key).equals(folder) || adopted.contains(Keys.partitionOf(key)))
                 .toList();
-        if (!janitor.delete(keys, this::mayDelete, result.droppedEntries(), result.droppedBytes(), delayMs(before))
+        boolean allOwn = keys.stream().allMatch(key -> Keys.partitionOf(key).equals(folder));
+        Janitor.Guard guard = indexes -> mayDelete(indexes, allOwn ? List.of() : adopted);
+        if (!janitor.delete(keys, guard, result.droppedEntries(), result.droppedBytes(), delayMs(before))
                 || result.droppedMore()) {
             planIn(delayMs(before));
         }

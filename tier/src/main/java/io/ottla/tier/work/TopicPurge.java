@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.copy.Sweep;
+import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.StoreHistory;
 import java.io.IOException;
@@ -54,8 +55,10 @@ record TopicPurge(String folder, Tombstone tombstone) {
                 return OptionalLong.empty();
             }
         }
+        Optional<String> ofAdopted = indexes.otherOwner(Keys.clusterOf(folder), tombstone.adopted());
+        ofAdopted.ifPresent(why -> LOG.warn("{}: {}", folder, why));
+        Stream<String> adopted = ofAdopted.isEmpty() ? tombstone.adopted().stream() : Stream.empty();
         return OptionalLong.of(new Purge(indexes.store())
-                .ofTopic(Stream.concat(Stream.of(folder), tombstone.adopted().stream())
-                        .toList()));
+                .ofTopic(Stream.concat(Stream.of(folder), adopted).toList()));
     }
 }

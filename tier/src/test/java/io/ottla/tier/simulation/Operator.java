@@ -144,7 +144,7 @@ final class Operator {
         cluster.nodes.forEach(node -> node.crash(cluster, Node.Loss.PROCESS));
         cluster.store.settle();
         TierPointer before = journal.pointer();
-        int epochs = journal.partition().leaderEpoch() + 1_000;
+        int epochs = journal.partition().leaderEpoch() + 100_000;
         journal.images.add(backup);
         journal.append(new MetadataEvent.LeaderEpochsSkipped(epochs));
         journal.change(PartitionImage.NO_LEADER, true, List.of());
