@@ -18,7 +18,6 @@ public final class AfterRecovery {
     /** How many producer ids are skipped at least. */
     public static final long PRODUCER_IDS = 1_000_000_000;
 
-    private static final long PRODUCER_IDS_A_SECOND = 10_000;
     private static final int LEADER_EPOCHS = 100_000;
 
     private AfterRecovery() {}
@@ -31,11 +30,10 @@ public final class AfterRecovery {
     /** The events that skip all three kinds. The registry follows {@link Recoveries#skippedSchemaIds}. */
     static List<MetadataEvent> skips(MetadataImage image, Instant now) {
         Recoveries before = Recoveries.of(image);
-        Recoveries after = before.and(now);
+        Recoveries after = before.and(now, image.nextProducerId() + PRODUCER_IDS);
         int seconds = after.seconds() - before.seconds();
         List<MetadataEvent> events = new ArrayList<>(after.stored());
-        events.add(new MetadataEvent.ProducerIdsAllocated(
-                image.nextProducerId() + PRODUCER_IDS + seconds * PRODUCER_IDS_A_SECOND));
+        events.add(new MetadataEvent.ProducerIdsAllocated(after.firstProducerId()));
         if (image.allows(Capability.SKIPPED_EPOCHS)) {
             events.add(new MetadataEvent.LeaderEpochsSkipped(LEADER_EPOCHS + seconds));
         }

@@ -59,6 +59,7 @@ class AfterRecoveryTest {
         MetadataImage second = recovered(backup, time.plusSeconds(seconds));
 
         assertThat(first.nextProducerId() - backup.nextProducerId()).isGreaterThanOrEqualTo(1_000_000_000);
+        assertThat(Recoveries.of(first).firstProducerId()).isEqualTo(first.nextProducerId());
         assertThat(epoch(first) - epoch(backup)).isGreaterThanOrEqualTo(100_000);
         assertThat(schemaIds(first) - schemaIds(backup)).isGreaterThanOrEqualTo(1_000_000);
         assertThat(second.nextProducerId() - first.nextProducerId()).isGreaterThanOrEqualTo(10_000L * seconds);

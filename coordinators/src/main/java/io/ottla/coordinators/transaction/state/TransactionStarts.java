@@ -45,13 +45,14 @@ final class TransactionStarts {
         if (isRetry(init.known(), current)) {
             return Outcome.answer(init.reply(), InitResult.of(current.producerId(), current.epoch()));
         }
-        return current.isExhausted() ? rotate(init, current.producerId(), now) : bump(current, init, now);
+        boolean needsNewId = current.isExhausted() || current.producerId() < init.firstSafeId();
+        return needsNewId ? rotate(init, current.producerId(), now) : bump(current, init, now);
     }
 
     /** Whether a producer that goes on with what it had is not the newest any more. */
     private boolean isFenced(TransactionalProducer known, StoredTransaction current) {
         boolean newest = known.id() == current.producerId() && known.epoch() == current.epoch();
-        return !newest && !(isOneBehind(known, current) && mayBeOneBehind(known, current));
+        return !newest && !hasEnded(known, current) && !hasRestarted(known, current);
     }
 
     private static boolean isOneBehind(TransactionalProducer known, StoredTransaction current) {
@@ -63,13 +64,17 @@ final class TransactionStarts {
     }
 
     /**
-     * An end of version 2 leaves its producer one epoch behind, be it the coordinator that decided it, and so does a start whose answer was
-     * lost. Any other new epoch is a fence: that of version 1 after an abort for lateness, and that of another producer's start.
+     * An end of version 2 leaves its producer one epoch behind, be it the coordinator that decided it. Any other new epoch is a fence: that
+     * of version 1 after an abort for lateness, and that of another producer's start.
      */
-    private boolean mayBeOneBehind(TransactionalProducer known, StoredTransaction current) {
-        boolean ended = current.bumpsEpoch() && current.phase() != TransactionPhase.ONGOING;
+    private static boolean hasEnded(TransactionalProducer known, StoredTransaction current) {
+        return isOneBehind(known, current) && current.bumpsEpoch() && current.phase() != TransactionPhase.ONGOING;
+    }
+
+    /** Whether the newest start was this producer's own, and its answer was lost. */
+    private boolean hasRestarted(TransactionalProducer known, StoredTransaction current) {
         TransactionalProducer newest = new TransactionalProducer(current.producerId(), current.epoch());
-        return ended || (current.phase() == TransactionPhase.EMPTY && new Restart(known, newest).equals(lastRestart));
+        return current.phase() == TransactionPhase.EMPTY && new Restart(known, newest).equals(lastRestart);
     }
 
     private static boolean isRetry(Optional<TransactionalProducer> known, StoredTransaction current) {

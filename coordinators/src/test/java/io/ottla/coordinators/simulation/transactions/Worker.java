@@ -122,6 +122,7 @@ final class Worker {
                                         transactionalId,
                                         Coordination.TRANSACTION_TIMEOUT_MS,
                                         Optional.empty(),
+                                        0,
                                         OptionalLong.of(workers.freshProducerId()),
                                         reply)),
                         result -> isRetriable(result.error()),

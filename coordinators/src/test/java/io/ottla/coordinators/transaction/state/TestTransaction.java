@@ -27,6 +27,7 @@ final class TestTransaction {
     long nowMs = 1_000;
     Errors logAnswers = Errors.NONE;
     private long nextId = 100;
+    private long firstSafeId;
     private Transaction transaction = new Transaction(ID, LIMITS, markers::add);
 
     <T> T ask(Function<Reply<T>, TransactionCommand> command) {
@@ -57,7 +58,14 @@ final class TestTransaction {
     }
 
     InitResult init(Optional<TransactionalProducer> known) {
-        return ask(reply -> new TransactionCommand.Init(ID, TIMEOUT_MS, known, OptionalLong.of(nextId++), reply));
+        return ask(reply ->
+                new TransactionCommand.Init(ID, TIMEOUT_MS, known, firstSafeId, OptionalLong.of(nextId++), reply));
+    }
+
+    /** The cluster has gone back in time, and skips producer ids. */
+    void skipIds() {
+        nextId += 1_000;
+        firstSafeId = nextId;
     }
 
     Errors add(InitResult producer, TopicPartition... partitions) {

@@ -49,10 +49,34 @@ class TransactionTest {
     @Test
     void asksForAFreshIdWhenItNeedsOne() {
         InitResult asked = transaction.ask(
-                reply -> new TransactionCommand.Init(ID, TIMEOUT_MS, Optional.empty(), OptionalLong.empty(), reply));
+                reply -> new TransactionCommand.Init(ID, TIMEOUT_MS, Optional.empty(), 0, OptionalLong.empty(), reply));
 
         assertThat(asked.needsFreshId()).isTrue();
         assertThat(transaction.log).isEmpty();
+    }
+
+    /** The logs may have seen epochs of the old id that the coordinator has forgotten. */
+    @Test
+    void getsANewIdOnceAfterTheClusterHasGoneBackInTime() {
+        InitResult before = transaction.init();
+        transaction.skipIds();
+
+        InitResult after = transaction.init();
+
+        assertThat(after.producerId()).isGreaterThan(before.producerId() + 1_000);
+        assertThat(transaction.add(before, ORDERS)).isNotEqualTo(Errors.NONE);
+        assertThat(transaction.init()).isEqualTo(InitResult.of(after.producerId(), (short) 1));
+    }
+
+    @Test
+    void aProducerThatGoesOnWithSuchANewIdMayAskAgain() {
+        Optional<TransactionalProducer> known = Optional.of(TestTransaction.producer(transaction.init()));
+        transaction.skipIds();
+
+        InitResult after = transaction.init(known);
+
+        assertThat(after.producerId()).isGreaterThan(1_000);
+        assertThat(transaction.init(known)).isEqualTo(after);
     }
 
     @Test

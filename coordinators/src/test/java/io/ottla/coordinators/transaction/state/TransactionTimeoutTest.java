@@ -32,8 +32,8 @@ class TransactionTimeoutTest {
     @Test
     void refusesTimeoutsOutOfBounds() {
         for (int timeoutMs : new int[] {0, -1, 60_001}) {
-            InitResult refused = transaction.ask(
-                    reply -> new TransactionCommand.Init(ID, timeoutMs, Optional.empty(), OptionalLong.of(1), reply));
+            InitResult refused = transaction.ask(reply ->
+                    new TransactionCommand.Init(ID, timeoutMs, Optional.empty(), 0, OptionalLong.of(1), reply));
             assertThat(refused.error()).isEqualTo(Errors.INVALID_TRANSACTION_TIMEOUT);
         }
     }

@@ -4,6 +4,7 @@ import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.transaction.state.TransactionCommand;
 import io.ottla.protocol.Broker;
@@ -66,10 +67,11 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
         Optional<TransactionalProducer> known = request.producerId() == RecordBatch.NO_PRODUCER_ID
                 ? Optional.empty()
                 : Optional.of(new TransactionalProducer(request.producerId(), request.producerEpoch()));
+        long firstSafeId = Recoveries.of(broker.metadata().image()).firstProducerId();
         freshId.tell(
                 context.caller().principal(),
                 (fresh, answer) -> new TransactionCommand.Init(
-                        request.transactionalId(), request.transactionTimeoutMs(), known, fresh, answer),
+                        request.transactionalId(), request.transactionTimeoutMs(), known, firstSafeId, fresh, answer),
                 result -> reply.complete(failed(TransactionErrors.forInit(result.error(), context.version()))
                         .setProducerId(result.producerId())
                         .setProducerEpoch(result.epoch())));
