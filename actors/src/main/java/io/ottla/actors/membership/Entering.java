@@ -45,13 +45,22 @@ final class Entering extends MembershipBehavior {
                 .onMessage(MembershipProtocol.Probed.class, this::onProbed)
                 .onMessage(MembershipProtocol.Granted.class, this::onGranted)
                 .onMessage(MembershipProtocol.BecameUp.class, up -> onUp())
-                .onMessage(MembershipProtocol.Refused.class, this::onRefused)
+                .onMessage(MembershipProtocol.Refused.class, refused -> refuse(refused.why()))
+                .onMessage(MembershipProtocol.RivalsNoted.class, noted -> refuse(noted.why()))
                 .onMessage(MembershipProtocol.Quarantined.class, this::onQuarantined)
                 .onAnyMessage(notYet -> this)
                 .build();
     }
 
     private Behavior<Command> onEnter(MembershipProtocol.Enter enter) {
+        Optional<MembershipFiles.Rivals> rivals = core.rivals()
+                .filter(met -> enter.journal()
+                        .knownVoters()
+                        .filter(known -> known.epoch() == met.epoch())
+                        .isPresent());
+        if (rivals.isPresent()) {
+            return refuse(rivals.get().refusal());
+        }
         core.opened(enter.journal());
         if (recoveredAlone().isEmpty()) {
             // The voters of a recovery make others drop their journals, so those hear of them only once this node runs.
@@ -120,8 +129,19 @@ final class Entering extends MembershipBehavior {
         Optional<String> refusal = recoveredAlone()
                 .filter(unused -> from.standing() == Standing.UP)
                 .flatMap(own -> RivalVoters.refusal(own, theirs, from.members()));
-        refusal.ifPresent(core.outcome()::refuse);
+        refusal.ifPresent(this::refuseForGood);
         return refusal.isEmpty();
+    }
+
+    /** A supervisor starts the node again and again. One of those starts would meet too few rivals, and replace their journal. */
+    private void refuseForGood(String why) {
+        if (!ending) {
+            ending = true;
+            MembershipFiles.Rivals rivals =
+                    new MembershipFiles.Rivals(core.voters().orElseThrow().epoch(), why);
+            MembershipProtocol.RivalsNoted noted = new MembershipProtocol.RivalsNoted(why);
+            core.onDisk(() -> core.files().save(rivals), noted, failure -> noted);
+        }
     }
 
     private Optional<KnownVoters> recoveredAlone() {
@@ -274,8 +294,8 @@ final class Entering extends MembershipBehavior {
         return ActiveMember.create(core, checks());
     }
 
-    private Behavior<Command> onRefused(MembershipProtocol.Refused refused) {
-        core.outcome().refuse(refused.why());
+    private Behavior<Command> refuse(String why) {
+        core.outcome().refuse(why);
         return this;
     }
 }

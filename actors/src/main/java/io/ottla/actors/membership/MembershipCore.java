@@ -43,6 +43,7 @@ final class MembershipCore {
     private final Greetings greetings = new Greetings();
     private final Silence silence;
     private final WaitReporter waiting;
+    private final Optional<MembershipFiles.Rivals> rivals;
     private final List<NodeAddress> knownMembers;
     private final Whereabouts whereabouts = new Whereabouts();
     private MembershipFiles.Bootstrapped bootstrapped;
@@ -88,6 +89,7 @@ final class MembershipCore {
         this.waiting = new WaitReporter(context.getLog(), nowMs());
         this.bootstrapped = stored.bootstrapped();
         this.knownMembers = stored.members();
+        this.rivals = stored.rivals();
         this.belonging = settings.belonging().or(this::founded);
         stored.grantedTo().ifPresent(to -> grants.restore(to, nowMs()));
         belonging.ifPresent(this::admit);
@@ -252,6 +254,11 @@ final class MembershipCore {
         voters().ifPresent(known -> known.voters().forEach(voter -> all.add(voter.address())));
         all.remove(self.address());
         return all;
+    }
+
+    /** Those that an earlier start has met. */
+    Optional<MembershipFiles.Rivals> rivals() {
+        return rivals;
     }
 
     /** A node has told where it is. */

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership's JSON files in the quorum folder: {@code bootstrap.json} (the folder's id, its proposal and whether
- * that is valid), {@code members.json} (the last known addresses of other nodes) and {@code grant.json} (the node that
- * it allowed to begin). Each write replaces the file atomically and blocks until it is durable.
+ * that is valid), {@code members.json} (the last known addresses of other nodes), {@code grant.json} (the node that
+ * it allowed to begin) and {@code rivals.json} (why a recovery must not take effect). Each write replaces the file atomically and blocks until it is durable.
  */
 final class MembershipFiles {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipFiles.class);
@@ -61,7 +61,18 @@ final class MembershipFiles {
      * @param members where other nodes were when this one last ran
      * @param grantedTo whom it granted so lately that the grant may still bind
      */
-    record Stored(Bootstrapped bootstrapped, List<NodeAddress> members, Optional<NodeAddress> grantedTo) {}
+    record Stored(
+            Bootstrapped bootstrapped,
+            List<NodeAddress> members,
+            Optional<NodeAddress> grantedTo,
+            Optional<Rivals> rivals) {}
+
+    /**
+     * Other voters have run after a recovery, so they may have newer metadata.
+     *
+     * @param epoch the journal epoch that the recovery began
+     */
+    record Rivals(long epoch, String refusal) {}
 
     private record Members(List<NodeAddress> addresses) {}
 
@@ -69,7 +80,11 @@ final class MembershipFiles {
 
     /** What is there; for a new folder an id is drawn, and is on disk before anyone is told of it. */
     Stored read(long nowEpochMs) {
-        return new Stored(bootstrapped(), members(), grantedWithin(Grants.BINDS_MS, nowEpochMs));
+        return new Stored(
+                bootstrapped(),
+                members(),
+                grantedWithin(Grants.BINDS_MS, nowEpochMs),
+                load("rivals.json", Rivals.class));
     }
 
     private Bootstrapped bootstrapped() {
@@ -110,6 +125,10 @@ final class MembershipFiles {
 
     void saveGrant(NodeAddress to, long nowEpochMs) {
         write("grant.json", new LastGrant(to, nowEpochMs));
+    }
+
+    void save(Rivals rivals) {
+        write("rivals.json", rivals);
     }
 
     private <T> Optional<T> load(String name, Class<T> type) {

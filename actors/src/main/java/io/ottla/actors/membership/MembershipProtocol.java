@@ -91,6 +91,9 @@ final class MembershipProtocol {
     /** Where the other members are could not be written. */
     record MembersNotSaved(Throwable cause) implements Local {}
 
+    /** The next start knows too that other voters have run after this node's recovery, unless the disk has failed. */
+    record RivalsNoted(String why) implements Local {}
+
     /** The folders are formatted and the journal is open: the node can join. */
     record Enter(JournalView journal) implements Local {}
 

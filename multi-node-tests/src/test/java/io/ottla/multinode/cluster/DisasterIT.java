@@ -91,6 +91,32 @@ class DisasterIT {
         }
     }
 
+    /** A supervisor starts the survivor again and again, also while too few of the others run to tell it. */
+    @Test
+    void aRecoveryIsVoidOnceTheLostVotersHaveRunAgain() {
+        try (ClusterOfProcesses cluster = start(Map.of())) {
+            OttlaProcess survivor = cluster.node(3);
+            List<OttlaProcess> returned = List.of(cluster.node(1), cluster.node(2));
+            stopAll(cluster);
+            recover(survivor).output();
+            returned.forEach(OttlaProcess::relaunch);
+            returned.forEach(node -> node.awaitHealth("ready", 200));
+
+            survivor.relaunch();
+            assertThat(survivor.awaitExit()).isEqualTo(1);
+            returned.forEach(OttlaProcess::kill9);
+            survivor.relaunch();
+            assertThat(survivor.awaitExit()).isEqualTo(1);
+            assertThat(survivor.log()).contains("other nodes run with the voters [1, 2, 3]");
+            returned.forEach(node -> assertThat(outdatedJournals(node)).isEmpty());
+
+            recover(survivor).output();
+            survivor.restart();
+            assertThat(cluster.voters()).containsExactly(3);
+            cluster.closeAndForget();
+        }
+    }
+
     @Test
     void oneBackupIsRestoredTwiceUnderClientsThatKeepRunning() {
         List<Producer<String, String>> producers = new ArrayList<>();
@@ -149,7 +175,7 @@ class DisasterIT {
             recover(newest).output();
             newest.relaunch();
             assertThat(newest.awaitExit()).isEqualTo(1);
-            assertThat(newest.log()).contains("the cluster runs with the voters [1, 2, 3]", "move the folder 'quorum'");
+            assertThat(newest.log()).contains("other nodes run with the voters [1, 2, 3]", "move the folder 'quorum'");
             List.of(1, 2)
                     .forEach(
                             id -> assertThat(outdatedJournals(cluster.node(id))).isEmpty());

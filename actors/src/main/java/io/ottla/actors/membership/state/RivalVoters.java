@@ -29,10 +29,11 @@ public final class RivalVoters {
                 : theirs.recoveries() < own.recoveries() && running.size() >= theirs.majority();
         return rivals
                 ? Optional.of(
-                        "'ottla cluster recover' has made this node the only voter, but the cluster runs with the voters "
+                        "'ottla cluster recover' has made this node the only voter, but other nodes run with the voters "
                                 + theirs.voters().stream().map(VoterAt::nodeId).toList()
-                                + ". To join them, move the folder 'quorum' in --data away, and start with --join."
-                                + " To replace their metadata with this node's, stop them, and start this node first")
+                                + ". To go on from this node's metadata, stop all other nodes, run 'ottla cluster recover --execute' here again,"
+                                + " and start this node first. To keep theirs, check that 'ottla cluster quorum' shows a controller."
+                                + " Only then move the folder 'quorum' in --data away, and start with --join")
                 : Optional.empty();
     }
 }
