@@ -13,6 +13,9 @@ import java.util.function.Consumer;
 
 /** Notifies the journal when the candidate voters or the voters to remove change. */
 final class VoterDuty {
+    /** With so many left, a broker that is unregistered gives its vote up at once. With fewer, its replacement is awaited for a while. */
+    private static final int ENOUGH_BROKERS = 3;
+
     private final Consumer<List<VoterCandidate>> candidates;
     private final Consumer<Set<Integer>> decommission;
     private Set<Integer> decommissioned = Set.of();
@@ -34,6 +37,12 @@ final class VoterDuty {
         Set<Integer> leaving = new HashSet<>(DrainedBrokers.of(image));
         // A decommission ends by unregistering the broker, which may be before its vote has moved.
         decommissioned.stream().filter(id -> !image.brokers().containsKey(id)).forEach(leaving::add);
+        if (image.brokers().size() >= ENOUGH_BROKERS) {
+            told.stream()
+                    .map(VoterCandidate::nodeId)
+                    .filter(id -> !image.brokers().containsKey(id))
+                    .forEach(leaving::add);
+        }
         if (!leaving.equals(decommissioned)) {
             decommissioned = Set.copyOf(leaving);
             decommission.accept(decommissioned);

@@ -177,6 +177,7 @@ public final class BrokerDecisions {
                         .filter(partition -> partition.replicas().contains(id)
                                 && partition.replicas().stream()
                                         .allMatch(other -> other == id
+                                                || image.node(other).isEmpty()
                                                 || (partition.addingReplicas().contains(other)
                                                         && !counts(partition, other))))
                         .map(partition -> topic.name() + "-" + partition.partition()))

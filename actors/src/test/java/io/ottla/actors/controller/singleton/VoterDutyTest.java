@@ -54,6 +54,17 @@ class VoterDutyTest {
         assertThat(decommissioned).containsExactly(Set.of(2), Set.of());
     }
 
+    @Test
+    void anUnregisteredBrokerGivesItsVoteUpAtOnceIfThreeOthersAreLeft() {
+        MetadataImage four = registered(registered(two, 3), 4);
+        MetadataImage three = MetadataReplay.replay(four, new MetadataEvent.BrokerUnregistered(1));
+        duty.follow(four);
+        duty.follow(three);
+        duty.follow(MetadataReplay.replay(three, new MetadataEvent.BrokerUnregistered(2)));
+
+        assertThat(decommissioned).containsExactly(Set.of(1));
+    }
+
     private static MetadataImage drained(MetadataImage image, String ids) {
         ConfigResource cluster = new ConfigResource(ConfigResource.Type.BROKER, "");
         return MetadataReplay.replay(

@@ -206,6 +206,17 @@ class BrokerDecisionsTest {
         assertThat(brokers.unregister(after, 1).answer().error()).isEqualTo(Errors.BROKER_ID_NOT_REGISTERED);
     }
 
+    @Test
+    void aBrokerThatWasUnregisteredIsNoCopy() {
+        MetadataImage last = three;
+        for (int id : List.of(1, 2)) {
+            last = MetadataReplay.replay(last, brokers.unregister(last, id).events());
+        }
+
+        assertThat(last.brokers()).containsOnlyKeys(3);
+        assertThat(brokers.unregister(last, 3).answer().error()).isEqualTo(Errors.INVALID_REQUEST);
+    }
+
     private ReplicaFailed only() {
         return new ReplicaFailed(
                 1,
