@@ -292,8 +292,8 @@ public final class Disks implements AutoCloseable {
 
     /**
      * Sets aside the logs that the metadata does not assign to this node. Their topics were deleted while the node was down, or the
-     * metadata is older than the logs. They are kept for a while; see {@link #deleteUnclaimedSince}. The node warns of those whose
-     * topics are unknown on the day after the metadata went back.
+     * metadata is older than the logs. They are kept for a while; see {@link #deleteUnclaimedSince}. The node warns of them
+     * on the day after the metadata went back.
      */
     void setUnclaimedAside(MetadataImage image, int nodeId, long nowMs) {
         Instant yesterday = Instant.ofEpochMilli(nowMs).minus(Duration.ofDays(1));
@@ -310,12 +310,8 @@ public final class Disks implements AutoCloseable {
                 if (!isClaimed(found.topicId(), found.partition().partition(), image, nodeId)) {
                     forget(new TopicIdPartition(found.topicId(), found.partition()));
                     StrayLogs strays = disk.directory().strays();
-                    boolean isForgotten =
-                            wentBack && image.topics().topic(found.topicId()).isEmpty();
                     disk.tryTo(
-                            isForgotten
-                                    ? () -> strays.setAsideAsCut(found, nowMs)
-                                    : () -> strays.setAside(found, nowMs));
+                            wentBack ? () -> strays.setAsideAsCut(found, nowMs) : () -> strays.setAside(found, nowMs));
                 }
             }
         }
