@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.singleton.ClusterSingletonManager;
 import akka.cluster.singleton.ClusterSingletonManagerSettings;
+import akka.cluster.typed.Cluster;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
@@ -64,9 +65,11 @@ final class ControllerOfNode {
         ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
         ClusterSingletonManagerSettings singleton =
                 ClusterSingletonManagerSettings.create(classic).withSingletonName(names[1]);
-        classic.systemActorOf(
-                ClusterSingletonManager.props(Adapter.props(() -> guardian), PoisonPill.getInstance(), singleton),
-                names[0]);
+        if (Cluster.get(system).selfMember().hasRole(singleton.role().get())) {
+            classic.systemActorOf(
+                    ClusterSingletonManager.props(Adapter.props(() -> guardian), PoisonPill.getInstance(), singleton),
+                    names[0]);
+        }
         ActorRef<Controller.Command> proxy = system.systemActorOf(
                 ControllerProxy.create(
                         "/system/" + VitalActor.CONTROLLER.path(),
