@@ -79,7 +79,7 @@ class SelfCheckTest {
     private BrokerParts parts;
     private LocalReplicas replicas;
     private SelfCheck check;
-    private long nowMs = Uptime.ms();
+    private long nowMs;
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -125,6 +125,7 @@ class SelfCheckTest {
         await().until(() -> events.size() == 2);
         events.clear();
         check = new SelfCheck(1, parts, contact, new Ports());
+        nowMs = Uptime.ms();
     }
 
     @AfterEach
