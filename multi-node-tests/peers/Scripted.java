@@ -2,6 +2,7 @@ package scripted;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -37,6 +38,7 @@ import org.apache.kafka.connect.source.SourceTask;
  * fault-METHOD-KIND   the method misbehaves once, and deletes the file
  * always-METHOD-KIND  it misbehaves while the file exists
  * available-N         the source has N records in each partition
+ * snapshot-KIND       the source fails once it has written; with the setting snapshot, it begins anew at each start
  * split               the connector deals its partitions out again
  * commit              the sinks ask for a commit after each put
  * started, accepted, target   are written: a line for each start of a task, record handed over, and record written
@@ -177,6 +179,7 @@ public final class Scripted {
     public static class Reading extends SourceTask {
         private final Map<Integer, Long> next = new HashMap<>();
         private Script script;
+        private volatile boolean hasWritten;
 
         @Override
         public void start(Map<String, String> settings) {
@@ -185,13 +188,23 @@ public final class Scripted {
             int step = Integer.parseInt(settings.get("of"));
             for (int partition = Integer.parseInt(settings.get("task")); partition < PARTITIONS; partition += step) {
                 Map<String, Object> offset = context.offsetStorageReader().offset(Map.of("partition", "" + partition));
-                next.put(partition, offset == null ? 0 : (Long) offset.get("next"));
+                next.put(
+                        partition,
+                        offset == null || script.settings.containsKey("snapshot") ? 0 : (Long) offset.get("next"));
             }
         }
 
         @Override
         public List<SourceRecord> poll() {
             script.enter("poll");
+            if (hasWritten && script.has("snapshot-runtime")) {
+                throw new IllegalStateException("scripted failure at " + System.nanoTime());
+            } else if (hasWritten && script.has("snapshot-connection")) {
+                throw new UncheckedIOException(new SocketException("Connection reset"));
+            } else if (hasWritten && script.has("snapshot-memory")) {
+                pause(500);
+                throw new OutOfMemoryError("scripted");
+            }
             pause(100);
             long available = 0;
             for (String name : script.file("").toFile().list((folder, name) -> name.startsWith("available-"))) {
@@ -218,6 +231,7 @@ public final class Scripted {
         public void commitRecord(SourceRecord record, RecordMetadata metadata) {
             script.append("accepted", List.of(record.value().toString()));
             script.enter("commitRecord");
+            hasWritten = true;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.ottla.connect.ipc;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.connect.state.Activity;
 import io.ottla.connect.state.Assignment;
+import io.ottla.connect.state.FailedRuns;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.PipeMessage;
@@ -29,7 +30,19 @@ public sealed interface Message extends PipeMessage {
     }
 
     /** These units were running when the previous process exited. */
-    record Crashed(List<Unit> units) implements Message {}
+    record Crashed(List<Unit> units, List<Runs> runs) implements Message {}
+
+    /**
+     * The failed runs of a task with this version and epoch. The node keeps them for the next process.
+     *
+     * @param writing whether the present run has written a record
+     */
+    record Runs(Unit unit, long version, long epoch, FailedRuns failed, boolean writing) implements Message {
+        /** Whether nobody has edited, moved or restarted the task since. */
+        public boolean belongTo(Assignment assignment) {
+            return unit.equals(assignment.unit()) && version == assignment.version() && epoch == assignment.epoch();
+        }
+    }
 
     /** A unit has started, or has failed before that. */
     record Startup(Unit unit, boolean succeeded) implements Message {}

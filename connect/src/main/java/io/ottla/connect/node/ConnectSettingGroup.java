@@ -108,7 +108,7 @@ public final class ConnectSettingGroup {
                         3,
                         ConfigDef.Range.atLeast(0),
                         medium,
-                        "How often a task may fail on one record, and write others again, before it stays failed; 0 means without end.")
+                        "How often in a row a task may write records and then fail in one way, before it stays failed; 0 means without end.")
                 .define(
                         "stall.ms",
                         ConfigDef.Type.LONG,

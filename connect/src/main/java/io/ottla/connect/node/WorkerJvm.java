@@ -3,6 +3,7 @@ package io.ottla.connect.node;
 import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
+import io.ottla.connect.state.FailedRuns;
 import io.ottla.connect.state.LeaseHolders;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.ChildJvm;
@@ -34,6 +35,7 @@ final class WorkerJvm {
 
     private final ChildJvm child;
     private final Map<Unit, Message.Report> reports = new ConcurrentHashMap<>();
+    private final Map<Unit, Heard> runs = new ConcurrentHashMap<>();
     private final LeaseHolders holders = new LeaseHolders();
     private Message.Assign assigned = new Message.Assign(List.of(), Map.of());
 
@@ -43,6 +45,8 @@ final class WorkerJvm {
     private volatile @Nullable String outOfMemory;
     private volatile List<Beans.Value> beans = List.of();
     private volatile long beansAtMs;
+
+    private record Heard(Message.Runs runs, long atMs) {}
 
     /** Receives a worker's events on the thread that reads its pipe. Must not block. */
     interface Events {
@@ -123,6 +127,20 @@ final class WorkerJvm {
                         .map(assignment -> assignment.unit().connector()));
     }
 
+    /** The failed runs of the tasks of a process that has exited. The exit counts as one for the suspect's tasks that were writing. */
+    List<Message.Runs> failedRuns() {
+        return runs.values().stream()
+                .map(heard -> {
+                    Message.Runs last = heard.runs();
+                    boolean counts = last.writing()
+                            && suspect().equals(Optional.of(last.unit().connector()));
+                    FailedRuns failed =
+                            counts ? last.failed().and(exitReason(), Threads.nowMs() - heard.atMs()) : last.failed();
+                    return new Message.Runs(last.unit(), last.version(), last.epoch(), failed, false);
+                })
+                .toList();
+    }
+
     /** Asks the process to exit, and kills it after the graceful timeout. */
     CompletableFuture<?> stop() {
         return child.stop();
@@ -133,6 +151,9 @@ final class WorkerJvm {
             reports.put(report.unit(), report);
         } else if (received instanceof Message.Released released) {
             reports.remove(released.unit());
+            runs.remove(released.unit());
+        } else if (received instanceof Message.Runs changed) {
+            runs.put(changed.unit(), new Heard(changed, Threads.nowMs()));
         } else if (received instanceof Beans published) {
             beans = published.values();
             beansAtMs = Threads.nowMs();

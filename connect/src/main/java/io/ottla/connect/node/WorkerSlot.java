@@ -33,6 +33,8 @@ final class WorkerSlot {
     /** For each assigned unit, how many exits of the process it has seen. */
     private final Map<Unit, Integer> exits = new HashMap<>();
 
+    private final Map<Unit, Message.Runs> failedRuns = new HashMap<>();
+
     WorkerSlot(Supplier<WorkerJvm> launcher, Backoff backoff) {
         this.launcher = launcher;
         restart = new RestartTimer(backoff);
@@ -41,7 +43,7 @@ final class WorkerSlot {
     WorkerJvm started() {
         if (jvm == null) {
             jvm = launcher.get();
-            jvm.pipe().send(new Message.Crashed(List.copyOf(exits.keySet())));
+            jvm.pipe().send(new Message.Crashed(List.copyOf(exits.keySet()), List.copyOf(failedRuns.values())));
         }
         return jvm;
     }
@@ -56,6 +58,8 @@ final class WorkerSlot {
         Optional<String> suspect = exited.suspect();
         lastExit = exited.exitReason();
         assignments.forEach(assignment -> exits.merge(assignment.unit(), 1, Integer::sum));
+        failedRuns.clear();
+        exited.failedRuns().forEach(runs -> failedRuns.put(runs.unit(), runs));
         restart.exited(lastExit, exited.uptimeMs());
         return suspect;
     }
@@ -65,6 +69,7 @@ final class WorkerSlot {
         restart.delay(delayMs);
         lastExit = from.lastExit;
         exits.putAll(from.exits);
+        failedRuns.putAll(from.failedRuns);
     }
 
     void renewLease(long endMs, Predicate<Assignment> isLost) {
@@ -82,6 +87,7 @@ final class WorkerSlot {
     void assign(List<Assignment> next, Map<String, String> logLevels) {
         assignments = next;
         exits.keySet().retainAll(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
+        failedRuns.keySet().retainAll(exits.keySet());
         if (jvm != null || restart.remainingMs() == 0) {
             started().assign(new Message.Assign(next, logLevels));
         }

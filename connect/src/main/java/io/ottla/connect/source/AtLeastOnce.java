@@ -95,7 +95,7 @@ final class AtLeastOnce implements Delivery {
         writer.send(record, (metadata, error) -> {
             if (error == null) {
                 written.incrementAndGet();
-                scope.memory().wrote();
+                scope.memory().sent();
                 // An Error from the plugin would end the producer's thread without failing the task.
                 try {
                     acknowledge(ticket, source, metadata);

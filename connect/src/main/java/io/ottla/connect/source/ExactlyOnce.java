@@ -194,7 +194,7 @@ final class ExactlyOnce implements Delivery {
             }
             scope.meter().committed(committedMs, null);
             scope.pulse().commitStep();
-            scope.memory().wrote();
+            scope.memory().sent();
             scope.meter().add(Measure.TRANSACTION_SIZE, open.size());
         }
         scope.timer().run("commit", this::confirm);

@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides when restarts of a task end, because they fail on one record and write others again. Not thread-safe. */
 public final class RepeatedFailures {
+    static final String WAY_ON = "Remove the cause and restart it, or set ottla.connect.restart.record.attempts=0.";
+
     private final int limit;
     private @Nullable Culprit last;
     private int count;
@@ -30,9 +32,8 @@ public final class RepeatedFailures {
         wroteAgain = same && (wroteAgain || wrote);
         last = culprit;
         return limit > 0 && count >= limit && wroteAgain
-                ? Optional.of(
-                        "The task failed " + count + " times on one record and wrote others again, so it stays failed."
-                                + " Remove the cause and restart it, or set ottla.connect.restart.record.attempts=0.")
+                ? Optional.of("The task failed " + count
+                        + " times on one record and wrote others again, so it stays failed. " + WAY_ON)
                 : Optional.empty();
     }
 

@@ -12,11 +12,16 @@ import io.ottla.clients.Backoff;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
+import io.ottla.connect.state.FailedRuns;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Target;
+import io.ottla.connect.state.Unit;
+import io.ottla.connect.task.FailureCause;
 import io.ottla.connect.task.TaskMemory;
 import io.ottla.parts.worker.Threads;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.kafka.common.utils.Utils;
@@ -45,16 +50,18 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
 
     private record Entered(Status.State state) implements Command {}
 
-    private record Ended(@Nullable String trace) implements Command {}
+    private record Ended(@Nullable String trace, Optional<String> cause) implements Command {}
 
-    /** What all units of a worker share. */
-    record Environment(Message.Start settings, RunFactory runs, Consumer<Message> node) {}
+    /** What all units of a worker share. Each takes its entry out of {@code earlierRuns}. */
+    record Environment(
+            Message.Start settings, RunFactory runs, Consumer<Message> node, Map<Unit, Message.Runs> earlierRuns) {}
 
     private final TimerScheduler<Command> timers;
     private final Environment environment;
     private final Assignment assignment;
     private final Backoff backoff;
     private final UnitHistory history = new UnitHistory();
+    private final FailedRuns earlierRuns;
     private final TaskMemory memory;
     private final AtomicBoolean checkingSecrets = new AtomicBoolean();
     private @Nullable Run run;
@@ -74,8 +81,14 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         this.assignment = assignment;
         backoff = new Backoff(
                 environment.settings().backoffMs(), environment.settings().maxBackoffMs());
+        earlierRuns = Optional.ofNullable(environment.earlierRuns().remove(assignment.unit()))
+                .filter(runs -> runs.belongTo(assignment))
+                .map(Message.Runs::failed)
+                .orElse(FailedRuns.NONE);
         memory = new TaskMemory(
-                Integer.parseInt(environment.settings().properties().getOrDefault(HostSettings.RECORD_ATTEMPTS, "0")));
+                Integer.parseInt(environment.settings().properties().getOrDefault(HostSettings.RECORD_ATTEMPTS, "0")),
+                earlierRuns,
+                this::tellNode);
         paused = assignment.target() == Target.PAUSED;
     }
 
@@ -83,9 +96,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Signal.REPORT, REPORT_INTERVAL);
             UnitActor actor = new UnitActor(context, timers, environment, assignment);
-            return assignment.target() == Target.STOPPED
-                    ? actor.enter(Status.State.STOPPED)
-                    : actor.start(Status.State.UNASSIGNED);
+            return assignment.target() == Target.STOPPED ? actor.enter(Status.State.STOPPED) : actor.begin();
         }));
     }
 
@@ -97,9 +108,27 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
                     endStartup(true);
                     return enter(entered.state());
                 })
-                .onMessage(Ended.class, ended -> onEnded(ended.trace()))
+                .onMessage(Ended.class, ended -> onEnded(ended.trace(), ended.cause()))
                 .onSignal(PostStop.class, signal -> abandon())
                 .build();
+    }
+
+    private void tellNode(FailedRuns runs, boolean writing) {
+        environment
+                .node()
+                .accept(new Message.Runs(assignment.unit(), assignment.version(), assignment.epoch(), runs, writing));
+    }
+
+    /** A task that has ended too many worker processes stays failed in this one. */
+    private Behavior<Command> begin() {
+        tellNode(earlierRuns, false);
+        Optional<String> verdict = memory.verdict();
+        if (verdict.isEmpty()) {
+            return start(Status.State.UNASSIGNED);
+        }
+        log.warn("{}: {}", assignment.unit().key(), verdict.get());
+        history.failed(earlierRuns.cause(), new TaskMemory.Failure(Optional.empty(), verdict));
+        return report();
     }
 
     private Behavior<Command> onSignal(Signal signal) {
@@ -145,17 +174,19 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
     /** Runs on the unit's thread. The trace is rendered here, because an exception's methods are plugin code. */
     private void execute(Run attempt, ActorRef<Command> self) {
         String trace = null;
+        Optional<String> cause = Optional.empty();
         try {
             environment.runs().execute(assignment.unit(), attempt);
         } catch (Throwable failure) {
             trace = Utils.stackTrace(failure);
+            cause = FailureCause.of(failure);
             log.warn("{} failed", assignment.unit().key(), failure);
         } finally {
-            self.tell(new Ended(trace));
+            self.tell(new Ended(trace, cause));
         }
     }
 
-    private Behavior<Command> onEnded(@Nullable String trace) {
+    private Behavior<Command> onEnded(@Nullable String trace, Optional<String> cause) {
         run = null;
         if (stopping) {
             return Behaviors.stopped();
@@ -166,7 +197,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
             return enter(Status.State.UNASSIGNED);
         }
         endStartup(false);
-        TaskMemory.Failure failure = memory.failed();
+        TaskMemory.Failure failure = memory.failed(cause);
         history.failed(trace, failure);
         failure.verdict()
                 .ifPresent(verdict -> log.warn("{}: {}", assignment.unit().key(), verdict));

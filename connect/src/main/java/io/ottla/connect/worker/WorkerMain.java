@@ -11,6 +11,7 @@ import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
 import java.net.URLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +27,7 @@ public final class WorkerMain {
     private final Leases leases = new Leases();
     private final NodeSilence silence = new NodeSilence();
     private final Set<Unit> crashed = ConcurrentHashMap.newKeySet();
+    private final Map<Unit, Message.Runs> earlierRuns = new ConcurrentHashMap<>();
     private @Nullable Started started;
     private boolean stopRequested;
 
@@ -82,6 +84,7 @@ public final class WorkerMain {
             }
         } else if (message instanceof Message.Crashed previous) {
             crashed.addAll(previous.units());
+            previous.runs().forEach(runs -> earlierRuns.put(runs.unit(), runs));
         } else if (message instanceof PipeMessage.Stop) {
             stopRequested = true;
             silence.runs(List.of());
@@ -107,7 +110,7 @@ public final class WorkerMain {
         Threads.daemon("connect-beans", () -> PluginBeans.report(node)).start();
         ActorSystem<Supervisor.Command> system = ActorSystem.create(
                 Supervisor.create(new UnitActor.Environment(
-                        settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send)),
+                        settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send, earlierRuns)),
                 "connect",
                 ConfigFactory.load("connect-worker"));
         Started worker = new Started(system, new Invocations(host, node), settings.stopTimeoutMs());

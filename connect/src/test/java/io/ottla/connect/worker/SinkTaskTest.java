@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
@@ -169,7 +170,7 @@ class SinkTaskTest implements ClientFactory, TaskListener {
 
         assertThatThrownBy(() -> run("'late'", "'a'")).hasMessage("the last put failed");
 
-        assertThat(memory.failed().record()).contains("topic t, partition 0, offsets 0 to 1");
+        assertThat(memory.failed(Optional.empty()).record()).contains("topic t, partition 0, offsets 0 to 1");
     }
 
     @Test

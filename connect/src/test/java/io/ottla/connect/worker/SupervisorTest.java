@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -89,7 +90,10 @@ class SupervisorTest {
 
     private ActorRef<Supervisor.Command> spawn(long backoffMs) {
         return KIT.spawn(Supervisor.create(new UnitActor.Environment(
-                new Message.Start(Map.of(), backoffMs, 10, 10), (assignment, onState) -> new Attempt(), sent::add)));
+                new Message.Start(Map.of(), backoffMs, 10, 10),
+                (assignment, onState) -> new Attempt(),
+                sent::add,
+                new ConcurrentHashMap<>())));
     }
 
     private Attempt next() throws InterruptedException {

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What plugins and their surroundings do wrong, and what the status then says. Commits happen only on events. */
 @Tag("system")
@@ -86,6 +88,35 @@ class ConnectFaultsIT {
         outage.clear("always-put-runtime");
         api.awaitHealthy("outage");
         await().untilAsserted(() -> assertThat(outage.output()).containsExactlyInAnyOrderElementsOf(outage.input()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"runtime, scripted failure", "memory, OutOfMemoryError"})
+    void aSnapshotThatFailsIsWrittenThreeTimesUntilItIsRestarted(String kind, String cause) throws IOException {
+        String name = "snapshot-" + kind;
+        ScriptedConnector source = connector(name, false);
+        source.set(name);
+        api.create(name, source.config("snapshot=true"));
+
+        api.awaitStall(name, "stays failed");
+        assertThat(api.task(name).path("state").asText()).isEqualTo("FAILED");
+        assertThat(api.task(name).path("trace").asText()).contains("3 times in a row", cause);
+        assertThat(source.lines("started")).hasSize(3);
+
+        source.clear(name);
+        api.expect(204, "POST", "/connectors/" + name + "/tasks/0/restart", Map.of());
+        api.awaitHealthy(name);
+    }
+
+    @Test
+    void lostConnectionsEndNoRestarts() throws IOException {
+        ScriptedConnector source = connector("reset", false);
+        source.set("snapshot-connection");
+        api.create("reset", source.config("snapshot=true"));
+
+        await().until(() -> source.lines("started").size() > 5);
+        source.clear("snapshot-connection");
+        api.awaitHealthy("reset");
     }
 
     @Test
