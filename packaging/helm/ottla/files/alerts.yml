@@ -166,6 +166,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: 'The copy from {{ $labels.link }}{{ $labels.source }} has made no progress for {{ $value }} s; its status says why'}
+      - alert: OttlaRecordsLeftBehind
+        expr: ottla_mirror_left_behind_records{job="ottla"} > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: 'The source of link {{ $labels.link }} has taken {{ $value }} offsets of {{ $labels.topic }} since the promote; stop its producers'}
       - alert: OttlaUnderReplicated
         expr: kafka_server_replicamanager_underreplicatedpartitions{job="ottla"} > 0
         for: 10m

@@ -48,6 +48,11 @@ public record MirrorImage(String link, Uuid sourceTopicId, State state, List<Mir
         if (state == State.WRITABLE) {
             return Optional.empty();
         }
+        if (state.mirrored() && topic.equals("_schemas")) {
+            // Two registries that both take schemas give one id two meanings.
+            return Optional.of("Topic '_schemas' is a read-only mirror of link '" + link
+                    + "'. Register schemas at the source until the last topics move, and promote it with those.");
+        }
         return Optional.of(
                 state.mirrored()
                         ? "Topic '" + topic + "' is a read-only mirror of link '" + link

@@ -307,4 +307,108 @@ class WayBackTest {
         return json(side.send(
                 "POST", LINKS + "/" + link + "/mirrors:" + action, Map.of("mirror_topic_name_pattern", ".*")));
     }
+
+    @Test
+    void recordsThatTheSourceTakesAfterAPromoteAreAProblemUntilTheirLossIsAccepted() {
+        promoteAndUnfreeze("forgot");
+        EAST.write("forgot", "b", "c");
+
+        assertThat(WEST.attempt("forgot", "promote").path("error_message").asText())
+                .contains("taken 2 offsets");
+        assertThat(onAll(WEST, "forgot", "promote").at("/data/0/error_message").asText())
+                .contains("taken 2 offsets");
+        assertThat(WEST.send("DELETE", LINKS + "/forgot", "").body())
+                .contains("forgot: the source has taken 2 offsets");
+        WEST.awaitStatus("forgot", "/reason", "taken 2 offsets");
+        assertThat(WEST.metrics()).containsPattern("ottla_mirror_left_behind_records.*forgot.* 2");
+
+        assertThat(WEST.act("forgot", "promote?accept_loss=true")).contains("accepted", "2 offsets");
+        onAll(WEST, "forgot", "promote");
+        soon(() -> assertThat(WEST.get(LINKS + "/forgot").path("problems")).isEmpty());
+        assertThat(WEST.metrics()).doesNotContain("ottla_mirror_left_behind_records{");
+        EAST.write("forgot", "d");
+        WEST.awaitLink("forgot", "/problems/left behind forgot", "taken 1 offsets");
+        json(WEST.send("DELETE", LINKS + "/forgot?accept_loss=true", ""));
+    }
+
+    @Test
+    void abortedRecordsAndCopiesAtTheSourceAreNoLoss() {
+        promoteAndUnfreeze("echo");
+        try (var producer = EAST.begin("echo", "aborted")) {
+            assertThat(WEST.attempt("echo", "promote").path("error_message").asText())
+                    .contains("open transaction");
+            producer.abortTransaction();
+        }
+        var record = new ProducerRecord<>("echo", 0, System.currentTimeMillis(), new byte[1], new byte[2]);
+        for (Side side : List.of(WEST, EAST)) {
+            try (var producer = side.clients.producer("test", Map.of())) {
+                result(producer.send(record));
+            }
+        }
+
+        soon(() -> assertThat(WEST.act("echo", "promote")).isEqualTo("writable"));
+        WEST.awaitRounds("echo", EAST);
+        assertThat(WEST.get(LINKS + "/echo").path("problems")).isEmpty();
+    }
+
+    @Test
+    void aSourceThatCannotBeComparedIsAWarningAndBlocksNothing() {
+        WEST.mirror("away", EAST);
+        onAll(WEST, "away", "promote");
+        WEST.awaitStatus("away", "/state", "WRITABLE");
+        json(WEST.send(
+                "PUT", LINKS + "/away/configs/bootstrap.servers", Map.of("value", WEST.cluster.bootstrapServers())));
+
+        WEST.awaitLink("away", "/warnings/promoted topics", "is unknown");
+        soon(() -> assertThat(WEST.get(LINKS + "/away").path("problems")).isEmpty());
+        assertThat(WEST.act("away", "promote")).startsWith("writable; whether the source");
+        json(WEST.send("DELETE", LINKS + "/away", ""));
+    }
+
+    @Test
+    void theLastPromoteNamesATopicThatHasGoneBack() {
+        promoteAndUnfreeze("back");
+        result(EAST.admin.deleteTopics(List.of("back")).all());
+        soon(() -> EAST.create("back"));
+        String dryRun = "promote?validate_only=true";
+
+        assertThat(onAll(WEST, "back", dryRun).at("/data/0/error_message").asText())
+                .contains("recreated");
+        result(WEST.admin.deleteTopics(List.of("back")).all());
+        soon(() -> assertThat(
+                        onAll(WEST, "back", dryRun).at("/data/0/error_message").asText())
+                .contains("deleted here", "resume --all"));
+    }
+
+    @Test
+    void aRegistryThatMovesBeforeTheOtherTopicsIsWatched() {
+        json(EAST.send("POST", "/subjects/a/versions", Map.of("schema", "\"string\"")));
+        WEST.mirror("staged", EAST, Map.of("schemas.sync.enable", "true"));
+        soon(() -> assertThat(WEST.actOn("staged", "_schemas", "promote")).contains("other topics are still mirrored"));
+        unfreezeOnceWritable("staged", "_schemas");
+        try (var producer = EAST.clients.producer("test", Map.of())) {
+            byte[] key = "{\"keytype\":\"NOOP\",\"magic\":0}".getBytes(UTF_8);
+            result(producer.send(new ProducerRecord<>("_schemas", key, null)));
+        }
+        assertThat(WEST.actOn("staged", "_schemas", "promote")).isEqualTo("writable");
+
+        soon(() -> json(EAST.send("POST", "/subjects/b/versions", Map.of("schema", "\"long\""))));
+
+        WEST.awaitLink("staged", "/problems/left behind _schemas", "one id can mean two schemas");
+    }
+
+    /** Leaves a source that takes writes, as Apache Kafka does after a promote. */
+    private static void promoteAndUnfreeze(String topic) {
+        WEST.mirror(topic, EAST);
+        WEST.act(topic, "promote");
+        unfreezeOnceWritable(topic, topic);
+    }
+
+    private static void unfreezeOnceWritable(String link, String topic) {
+        soon(() -> assertThat(WEST.get(LINKS + "/" + link + "/mirrors/" + topic)
+                        .path("state")
+                        .asText())
+                .isEqualTo("WRITABLE"));
+        json(EAST.send("POST", LINKS + "/-/mirrors:unfreeze", Map.of("topic_name", topic)));
+    }
 }

@@ -9,6 +9,7 @@ import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.mirror.link.watch.LeftBehind;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
@@ -33,12 +34,20 @@ public final class Keeper extends Job {
     private final KeeperClients clients;
     private final Problems log;
     private final LinkStalls stalls;
+    private final PromotedTopics promoted;
     private final LinkMetrics metrics;
     private final Problems warned;
     private @Nullable LinkSync sync;
     private long stallMs = StallRule.DEFAULT_LIMIT_MS;
 
-    Keeper(String name, PartContext node, KeeperClients clients, Problems log, LinkStalls stalls) {
+    Keeper(
+            String name,
+            PartContext node,
+            KeeperClients clients,
+            Problems log,
+            LinkStalls stalls,
+            PromotedTopics promoted) {
+        this.promoted = promoted;
         this.name = name;
         this.node = node;
         this.clients = clients;
@@ -84,6 +93,7 @@ public final class Keeper extends Job {
         if (!owns(node.peers().ownId(), name, live)) {
             sync = null;
             stalls.clear();
+            promoted.clear();
             clients.disconnect(name);
             logChanges(Map.of());
             return;
@@ -99,7 +109,7 @@ public final class Keeper extends Job {
         LinkSync running = sync;
         if (running == null) {
             stalls.inherit(LinkStalls.stored(link));
-            running = new LinkSync(link, clients, stalls);
+            running = new LinkSync(link, clients, stalls, promoted);
             sync = running;
         }
         Map<String, String> problems = new TreeMap<>();
@@ -119,13 +129,20 @@ public final class Keeper extends Job {
     /** Stores the problems and stalls with the link, where every node can show them. */
     private void publish(Link link, Map<String, String> found) {
         Map<String, String> stalled = new TreeMap<>();
-        stalls.update(found, System.currentTimeMillis(), stallMs)
+        // Records that were left behind are no work that stands still.
+        Map<String, String> hindering = new TreeMap<>(found);
+        hindering.keySet().removeIf(subject -> subject.startsWith(LeftBehind.SUBJECT));
+        stalls.update(hindering, System.currentTimeMillis(), stallMs)
                 .forEach((subject, stall) -> stalled.put(subject, LinkStalls.note(stall)));
         Map<String, String> problems = shortened(found, MAX_PROBLEMS);
         Notes.PROBLEM.replace(clients.target(), link, problems);
         Notes.STALL.replace(clients.target(), link, shortened(stalled, stalled.size()));
         // A waiting promote is no warning.
         problems.keySet().removeIf(subject -> subject.startsWith(LinkSync.PROMOTE));
+        // A number that grows would be logged in every round.
+        problems.replaceAll((subject, reason) -> subject.startsWith(LeftBehind.SUBJECT)
+                ? "the source has taken records since the promote, which are missing here: see the link's status"
+                : reason);
         logChanges(problems);
     }
 

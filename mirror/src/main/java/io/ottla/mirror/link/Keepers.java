@@ -44,7 +44,8 @@ final class Keepers implements AutoCloseable {
 
     private record Wanted(Set<String> links) {}
 
-    private record Running(ActorRef<JobActor.Step> actor, Problems problems, LinkStalls stalls) {}
+    private record Running(
+            ActorRef<JobActor.Step> actor, Problems problems, LinkStalls stalls, PromotedTopics promoted) {}
 
     Keepers(PartContext node, NodeStalls nodeStalls) {
         this.node = node;
@@ -69,14 +70,16 @@ final class Keepers implements AutoCloseable {
             if (!running.containsKey(link)) {
                 Problems problems = new Problems("Link " + link);
                 LinkStalls stalls = nodeStalls.add(link);
-                var keeper =
-                        JobActor.create("keeper", problems, () -> new Keeper(link, node, clients, problems, stalls));
+                PromotedTopics promoted = new PromotedTopics(clients);
+                var keeper = JobActor.create(
+                        "keeper", problems, () -> new Keeper(link, node, clients, problems, stalls, promoted));
                 running.put(
                         link,
                         new Running(
                                 context.spawnAnonymous(keeper, DispatcherSelector.fromConfig(OWN_THREAD)),
                                 problems,
-                                stalls));
+                                stalls,
+                                promoted));
             }
         }
         return Behaviors.same();
@@ -92,6 +95,12 @@ final class Keepers implements AutoCloseable {
                 "ottla_mirror_stalled_seconds",
                 Map.of("link", link),
                 keeper.stalls().seconds(System.currentTimeMillis()))));
+        running.forEach((link, keeper) -> keeper.promoted()
+                .offsets()
+                .forEach((topic, offsets) -> samples.add(new Sample(
+                        "ottla_mirror_left_behind_records",
+                        Map.of("link", link, "topic", topic),
+                        offsets.doubleValue()))));
         return samples;
     }
 

@@ -10,6 +10,7 @@ import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.CopiedOffsets;
 import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.mirror.link.groups.OffsetWarnings;
+import io.ottla.mirror.link.watch.LeftBehind;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,9 +46,11 @@ public final class LinkSync {
     private final Promotion promotion;
     private final AclSync acls = new AclSync();
     private final LinkStalls stalls;
+    private final PromotedTopics promoted;
     private final Map<String, String> warnings = new TreeMap<>();
 
-    LinkSync(Link link, KeeperClients clients, LinkStalls stalls) {
+    LinkSync(Link link, KeeperClients clients, LinkStalls stalls, PromotedTopics promoted) {
+        this.promoted = promoted;
         this.clients = clients;
         this.stalls = stalls;
         target = clients.target();
@@ -65,6 +68,12 @@ public final class LinkSync {
     /** Returns the problems by subject. Throws if a whole cluster fails. */
     Map<String, String> run(Link link, Supplier<LinkAdmin> connect) {
         Map<String, MirrorTopic> mirrors = target.mirrors(target.topicsOf(link.name()));
+        Map<String, String> problems = sync(link, mirrors, connect);
+        attempt(LeftBehind.UNKNOWN, problems, () -> promoted.review(link, mirrors.values(), problems, warnings));
+        return problems;
+    }
+
+    private Map<String, String> sync(Link link, Map<String, MirrorTopic> mirrors, Supplier<LinkAdmin> connect) {
         promotion.forgetFinished(link, mirrors);
         Set<String> failedOver = noteFailovers(link, mirrors.values());
         boolean nothingLinked = mirrors.values().stream().noneMatch(MirrorTopic::isLinked);
@@ -72,10 +81,10 @@ public final class LinkSync {
             acls.adopt(link, target);
         }
         if (nothingLinked && !link.findsTopics() && !Keeper.hasRequests(link)) {
-            // The source may be gone for good, and nothing is wanted of it.
+            // The source may be gone for good, and nothing is copied from it.
             stalls.observe(mirrors.values(), Map.of(), Map.of(), System.currentTimeMillis());
             warnings.clear();
-            return Map.of();
+            return new TreeMap<>();
         }
         LinkAdmin source = connectAndCompare(mirrors.values(), connect);
         promotion.undoCancelled(link, source, mirrors.keySet());

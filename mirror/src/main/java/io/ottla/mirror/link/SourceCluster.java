@@ -8,6 +8,7 @@ import io.ottla.keys.ReloadingEngines;
 import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
 import io.ottla.mirror.link.admin.LinkSettings;
+import io.ottla.mirror.link.watch.SourceWatch;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,10 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection to the source of a link. Its errors never quote a security setting. */
 public final class SourceCluster implements AutoCloseable {
+    private final ClusterClients clients;
     private final Admin admin;
     private final String address;
 
-    private SourceCluster(Admin admin, String address) {
+    private SourceCluster(ClusterClients clients, Admin admin, String address) {
+        this.clients = clients;
         this.admin = admin;
         this.address = address;
     }
@@ -46,8 +49,8 @@ public final class SourceCluster implements AutoCloseable {
             LateTokenLogin.allowUrlOf(connection);
         }
         try {
-            return new SourceCluster(
-                    new ClusterClients(address, settings).admin("ottla-mirror-" + link.name(), timeout), address);
+            ClusterClients clients = new ClusterClients(address, settings);
+            return new SourceCluster(clients, clients.admin("ottla-mirror-" + link.name(), timeout), address);
         } catch (RuntimeException e) {
             if (isLogin(e)) {
                 throw new KafkaException(
@@ -110,9 +113,15 @@ public final class SourceCluster implements AutoCloseable {
         return new LinkAdmin(admin);
     }
 
+    /** The same for a comparison of records. */
+    public SourceWatch.Source watched(String expectedId) {
+        return new SourceWatch.Source(checked(expectedId), clients);
+    }
+
     /** Any thread may call this. Waiting requests fail at once. */
     @Override
     public void close() {
         admin.close(Duration.ZERO);
+        clients.close();
     }
 }

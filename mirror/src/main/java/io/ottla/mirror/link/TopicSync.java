@@ -197,21 +197,7 @@ public final class TopicSync {
 
     /** Those of these topics that the source has copied from this cluster. This cluster has the originals. */
     Set<String> copiedFromHere(Collection<String> topics) {
-        Map<String, TopicDescription> own = target.topics(topics).values();
-        Set<String> copied = new TreeSet<>();
-        try {
-            source.mirrors(own.keySet()).forEach((topic, copy) -> {
-                if (copy.values().containsKey(MirrorTopic.SOURCE_TOPIC_ID)
-                        && copy.isCopyOf(requireNonNull(own.get(topic)))) {
-                    copied.add(topic);
-                }
-            });
-        } catch (KafkaException e) {
-            if (!LinkAdmin.isUnsupported(e)) {
-                throw e;
-            }
-        }
-        return copied;
+        return source.copiesOf(target, topics).keySet();
     }
 
     /** Reports the paused mirrors whose sources have grown or were recreated. */

@@ -75,6 +75,7 @@ class AlertRulesIT {
                 ottla_disk_free_bytes{} 50+0x40
                 ottla_connect_stalled_seconds{} 61+0x40
                 ottla_mirror_stalled_seconds{} 61+0x40
+                ottla_mirror_left_behind_records{} 1+0x40
                 ottla_tier_lag_seconds{} 1801+0x40
                 ottla_tier_unstored_seconds{} 7201+0x40
                 ottla_tier_blocked_partitions{reason="damaged",} 1+0x40

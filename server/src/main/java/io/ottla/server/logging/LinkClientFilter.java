@@ -11,10 +11,12 @@ final class LinkClientFilter extends Filter<ILoggingEvent> {
     /** It asks where an epoch ends by seeking beyond it, and takes each answer for a truncation. */
     private static final String EPOCH_READER = "[Consumer clientId=ottla-link-epochs,";
 
+    private static final String WATCH = "[Consumer clientId=ottla-link-watch,";
+
     @Override
     public FilterReply decide(ILoggingEvent event) {
         String message = String.valueOf(event.getMessage());
-        return message.startsWith(SOURCE_ADMIN) || message.startsWith(EPOCH_READER)
+        return message.startsWith(SOURCE_ADMIN) || message.startsWith(EPOCH_READER) || message.startsWith(WATCH)
                 ? FilterReply.DENY
                 : FilterReply.NEUTRAL;
     }

@@ -3,6 +3,7 @@ package io.ottla.mirror.link.admin;
 import static io.ottla.clients.KafkaResults.result;
 import static java.util.Objects.requireNonNull;
 
+import io.ottla.limits.Capability;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
+import org.apache.kafka.clients.admin.FinalizedVersionRange;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -140,6 +142,33 @@ public record LinkAdmin(Admin admin) {
             }
             throw e;
         }
+    }
+
+    /** Those of the topics that this cluster has copied from the other one, now or earlier; none if it is not Ottla or does not tell. */
+    public Map<String, MirrorTopic> copiesOf(LinkAdmin other, Collection<String> topics) {
+        try {
+            Map<String, MirrorTopic> copies = mirrors(topics);
+            copies.values().removeIf(copy -> !copy.values().containsKey(MirrorTopic.SOURCE_TOPIC_ID));
+            Map<String, TopicDescription> originals =
+                    other.topics(copies.keySet()).values();
+            copies.values()
+                    .removeIf(
+                            copy -> !originals.containsKey(copy.name()) || !copy.isCopyOf(originals.get(copy.name())));
+            return copies;
+        } catch (KafkaException e) {
+            if (isUnsupported(e)) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Whether this Ottla cluster has the format level for something. */
+    public boolean allows(Capability capability) {
+        FinalizedVersionRange level = result(admin.describeFeatures().featureMetadata())
+                .finalizedFeatures()
+                .get("ottla.version");
+        return level != null && capability.isAllowedAt(level.maxVersionLevel());
     }
 
     /** Whether a source has refused a request about mirrors for good, as Apache Kafka does. */

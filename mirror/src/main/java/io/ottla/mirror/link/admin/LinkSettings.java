@@ -28,12 +28,12 @@ public final class LinkSettings {
     public static final String SOURCE_ID = "source.cluster.id";
     public static final String ACL_SCOPE = "acl.scope";
     public static final String HOLD_BACK = "consumer.offset.hold.back";
+    public static final String SCHEMAS = "_schemas";
     public static final String START = "mirror.start.offset.spec";
 
     private static final String EARLIEST = "earliest";
     private static final String LATEST = "latest";
     private static final String UNSCOPED = "0.1.0";
-    private static final String SCHEMAS = "_schemas";
     private static final String SUBJECT_ACL_PREFIX = "subject:";
     private static final Pattern OF_BROKERS =
             Pattern.compile("__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata)");

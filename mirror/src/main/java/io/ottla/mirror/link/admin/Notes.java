@@ -29,6 +29,10 @@ public enum Notes {
     SWAP,
     /** By promoted topic: whether its source was made read-only. */
     SOURCE_FROZEN,
+    /** By partition of a promoted topic: the source's offset up to which an operator has given its records up. Level 5. */
+    ACCEPTED,
+    /** By partition of a promoted topic: the source's offset before which nothing is missing here. Level 5. */
+    COMPARED,
     /** It has an entry once all topics have left the link. The link then mirrors no new ones. */
     SEARCH_ENDED,
     /** The reversed topics that do not delete with their source; see {@code History}. Brokers read it too. */

@@ -14,10 +14,14 @@ import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.Notes;
+import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.mirror.link.watch.LeftBehind;
+import io.ottla.mirror.link.watch.SourceWatch;
 import io.ottla.parts.MirrorState;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.stall.Stall;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,10 +33,14 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An operator's commands on links. The target authorizes each before the source is contacted. Blocks. */
 record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
     static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration COMPARE_BUDGET = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(LinkCommands.class);
     private static final String DEFAULT_ACL_SCOPE = "mirrors";
 
     /** Creates a link and the mirrors of its patterns. A given source id must be the one that answers. */
@@ -110,8 +118,49 @@ record LinkCommands(PartContext node, LinkAdmin target, boolean dryRun) {
         }
     }
 
-    void delete(String name, boolean force) {
-        target.changeLink(name, LinkAction.DELETE, Map.of("force", String.valueOf(force)), List.of(), dryRun);
+    /** Refuses while a promoted topic lacks records of its source, because nothing would tell of them afterwards. */
+    void delete(String name, boolean force, boolean acceptLoss) {
+        Map<String, String> arguments = Map.of("force", String.valueOf(force));
+        if (!force && !acceptLoss) {
+            target.changeLink(name, LinkAction.DELETE, arguments, List.of(), true);
+            Link link = target.link(name);
+            List<MirrorTopic> promoted = SourceWatch.promoted(
+                    link, target.mirrors(target.topicsOf(name)).values());
+            LeftBehind found = leftBehind(link, promoted);
+            List<String> obstacles = MirrorTopic.namesOf(promoted).stream()
+                    .flatMap(topic -> found.obstacle(topic).map(text -> topic + ": " + text).stream())
+                    .toList();
+            if (!obstacles.isEmpty()) {
+                throw new InvalidRequestException(
+                        "link " + name + " is not deleted without --accept-loss. " + GroupSync.named(obstacles));
+            }
+            found.unknown()
+                    .keySet()
+                    .forEach(topic -> LOG.warn(
+                            "Link {}, {}: {}", name, topic, found.warning(topic).orElseThrow()));
+        }
+        target.changeLink(name, LinkAction.DELETE, arguments, List.of(), dryRun);
+    }
+
+    /** Compares topics that have left the link with their sources now. */
+    LeftBehind leftBehind(Link link, Collection<MirrorTopic> former) {
+        List<SourceCluster> opened = new ArrayList<>();
+        try {
+            return watch().compare(
+                            link,
+                            former,
+                            () -> {
+                                opened.add(connect(link, LinkPart.timeout(node)));
+                                return opened.get(0).watched(link.sourceId());
+                            },
+                            COMPARE_BUDGET);
+        } finally {
+            opened.forEach(SourceCluster::close);
+        }
+    }
+
+    SourceWatch watch() {
+        return new SourceWatch(target, node.clients(), LinkPart.timeout(node));
     }
 
     /** Mirrors one topic, whatever the link's patterns select. */

@@ -43,10 +43,13 @@ final class LinkEndpoints {
                                 "Delete a link",
                                 api.doing(
                                         204,
-                                        request ->
-                                                request.commands().delete(request.linkName(), request.isSet("force"))))
+                                        request -> request.commands()
+                                                .delete(
+                                                        request.linkName(),
+                                                        request.isSet("force"),
+                                                        request.isSet("accept_loss"))))
                         .with(204)
-                        .asking("validate_only", "force"),
+                        .asking("validate_only", "force", "accept_loss"),
                 Endpoint.get(LINK + "/configs", "List a link's settings", api.answering(200, LinkEndpoints::configs))
                         .answering("LinkSettingList"),
                 Endpoint.put(LINK + "/configs:alter", "Change settings", api.doing(204, LinkEndpoints::alter))

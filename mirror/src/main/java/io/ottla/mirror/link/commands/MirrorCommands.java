@@ -8,11 +8,13 @@ import io.ottla.mirror.link.TopicSync;
 import io.ottla.mirror.link.admin.Answers;
 import io.ottla.mirror.link.admin.Link;
 import io.ottla.mirror.link.admin.LinkAdmin;
+import io.ottla.mirror.link.admin.LinkSettings;
 import io.ottla.mirror.link.admin.MirrorAction;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.mirror.link.groups.OffsetWarnings;
+import io.ottla.mirror.link.watch.LeftBehind;
 import io.ottla.parts.MirrorState;
 import java.time.Duration;
 import java.util.Collections;
@@ -36,6 +38,12 @@ final class MirrorCommands {
     /** A failover does not depend on the source. Its topics become writable meanwhile. */
     private static final Duration SOURCE_PATIENCE = Duration.ofSeconds(2);
 
+    private static final String SOURCE_RECREATED =
+            "the source topic was recreated, so its records are only in the source: delete it here and run 'resume --all', or exclude it";
+
+    private static final String TWO_REGISTRIES =
+            "other topics are still mirrored, and their records have the ids of the source's registry: let no client register schemas there";
+
     private static final Set<MirrorState> PROMOTABLE =
             Set.of(MirrorState.MIRRORING, MirrorState.ALIGNING, MirrorState.PROMOTING, MirrorState.CLOSING);
 
@@ -46,6 +54,9 @@ final class MirrorCommands {
 
     /** The link's topics when the command began. It does not act on a mirror that the keeper creates meanwhile. */
     private final List<String> known;
+
+    /** The chosen topics that are writable already. */
+    private final List<MirrorTopic> former;
 
     private final Map<String, MirrorTopic> mirrors;
     private final Map<String, TopicResult> results = new TreeMap<>();
@@ -58,6 +69,9 @@ final class MirrorCommands {
         all = choice.isAll();
         known = target.topicsOf(link.name());
         mirrors = target.mirrors(known.stream().filter(choice::includes).toList());
+        former = mirrors.values().stream()
+                .filter(topic -> topic.is(MirrorState.WRITABLE))
+                .toList();
         mirrors.values()
                 .removeIf(topic -> choice.names().isEmpty() && !topic.isLinked() && !topic.is(MirrorState.CLOSING));
         for (String name : choice.names()) {
@@ -122,12 +136,51 @@ final class MirrorCommands {
                 refuse(mirror.name(), "it is no mirror: run truncate-and-restore in the other cluster");
             }
         }
-        return promote(skipGroups, Optional.of(then));
+        return promote(skipGroups, false, Optional.of(then));
     }
 
     /** Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here. */
-    List<TopicResult> promote(boolean skipGroups, Optional<Swap.Then> swap) {
+    List<TopicResult> promote(boolean skipGroups, boolean acceptLoss) {
         links.checkMayAlter(link);
+        reviewFormer(acceptLoss);
+        return promote(skipGroups, acceptLoss, Optional.empty());
+    }
+
+    /** Answers for the writable topics whose source has more. A pattern names no others. */
+    private void reviewFormer(boolean acceptLoss) {
+        LeftBehind found = links.leftBehind(link, former);
+        for (MirrorTopic topic : former) {
+            String name = topic.name();
+            boolean named = mirrors.remove(name) != null;
+            boolean recreated = found.recreated().contains(name)
+                    && (named || link.settings().selectsTopic(name));
+            Optional<String> obstacle = recreated ? Optional.of(SOURCE_RECREATED) : found.obstacle(name);
+            Optional<String> remark = found.warning(name);
+            if (obstacle.isPresent() && !acceptLoss) {
+                refuse(name, obstacle.get());
+                continue;
+            }
+            if (obstacle.isPresent()) {
+                remark = Optional.of("the loss is accepted"
+                        + found.loss(name).map(loss -> ": " + loss).orElse(""));
+                if (!recreated && !links.dryRun()) {
+                    links.watch().accept(link, topic, found);
+                }
+            }
+            if (named || remark.isPresent()) {
+                results.put(
+                        name,
+                        TopicResult.done(
+                                        name,
+                                        "writable"
+                                                + remark.map(text -> "; " + text)
+                                                        .orElse(""))
+                                .warning(remark.orElse("")));
+            }
+        }
+    }
+
+    private List<TopicResult> promote(boolean skipGroups, boolean acceptLoss, Optional<Swap.Then> swap) {
         Set<String> cancelled = Promotion.topics(link, Promotion.CANCELLED);
         for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
             String name = status.topic().name();
@@ -142,13 +195,16 @@ final class MirrorCommands {
         }
         // A source that does not answer must not hide why every topic is refused.
         if (!mirrors.isEmpty() || results.values().stream().noneMatch(TopicResult::refused)) {
-            refuseUnmirrored(LinkPart.timeout(links.node()));
+            refuseUnmirrored(LinkPart.timeout(links.node()), acceptLoss);
         }
         endSearch();
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
         // A promote of a topic that is being swapped only changes what it waits for.
         swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
         note(mirrors.keySet(), Promotion.REQUESTED);
+        boolean othersStay = mirrors.containsKey(LinkSettings.SCHEMAS)
+                && target.mirrors(known).values().stream()
+                        .anyMatch(topic -> topic.isLinked() && !mirrors.containsKey(topic.name()));
         Map<String, String> problems = Notes.PROBLEM.read(link);
         Map<String, String> warnings = Notes.WARNING.read(link);
         String aboutGroups = Stream.of(GroupSync.SUBJECT, OffsetWarnings.EARLY, OffsetWarnings.AHEAD)
@@ -158,15 +214,13 @@ final class MirrorCommands {
             String obstacles = Stream.of("acls", GroupSync.SUBJECT, skipGroups ? "" : GroupSync.REFUSED + name)
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
                     .collect(Collectors.joining("; "));
-            results.put(
-                    name,
-                    TopicResult.done(
-                                    name,
-                                    obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles)
-                            .warning(
-                                    skipGroups
-                                            ? problems.getOrDefault(GroupSync.REFUSED + name, aboutGroups)
-                                            : aboutGroups));
+            String message = obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles;
+            String warning = skipGroups ? problems.getOrDefault(GroupSync.REFUSED + name, aboutGroups) : aboutGroups;
+            if (othersStay && name.equals(LinkSettings.SCHEMAS)) {
+                message += "; " + TWO_REGISTRIES;
+                warning = TWO_REGISTRIES + (warning.isEmpty() ? "" : "; " + warning);
+            }
+            results.put(name, TopicResult.done(name, message).warning(warning));
         }
         return List.copyOf(results.values());
     }
@@ -184,7 +238,7 @@ final class MirrorCommands {
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
         try {
-            refuseUnmirrored(SOURCE_PATIENCE);
+            refuseUnmirrored(SOURCE_PATIENCE, false);
         } catch (KafkaException unanswered) {
             LOG.warn(
                     "link {}: the source does not list its topics, so the failover names none that lacks a mirror: {}",
@@ -211,8 +265,8 @@ final class MirrorCommands {
         return List.copyOf(results.values());
     }
 
-    /** All topics include those that the link selects and has not begun to copy. */
-    private void refuseUnmirrored(Duration timeout) {
+    /** All topics include those that the link selects and has not begun to copy, or whose copy was deleted here. */
+    private void refuseUnmirrored(Duration timeout, boolean acceptDeleted) {
         if (!all || !link.findsTopics() || Notes.PROBLEM.read(link).containsKey(MirrorStatus.SOURCE)) {
             return;
         }
@@ -220,12 +274,15 @@ final class MirrorCommands {
             LinkAdmin source = cluster.checked(link.sourceId());
             Set<String> behind = new TreeSet<>(new TopicSync(link, source, target).selected());
             known.forEach(behind::remove);
-            behind.removeAll(Notes.FAILED_OVER.read(link).keySet());
             Set<String> taken = new TreeSet<>();
             if (!behind.isEmpty()) {
                 taken.addAll(target.topicNames());
                 target.topicsOf(link.name()).forEach(taken::remove);
             }
+            Set<String> left = Notes.FAILED_OVER.read(link).keySet();
+            // Clients that have moved may delete their topic and create it again, as the reset of a Streams application
+            // does.
+            behind.removeIf(name -> left.contains(name) && (acceptDeleted || taken.contains(name)));
             if (!Collections.disjoint(behind, taken)) {
                 // This cluster has the originals of these.
                 behind.removeAll(source.mirroredFrom(target.clusterId()));
@@ -235,7 +292,9 @@ final class MirrorCommands {
                             name,
                             taken.contains(name)
                                     ? "this cluster has another topic of that name, so its records are only in the source: exclude it, or delete it here"
-                                    : "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
+                                    : left.contains(name)
+                                            ? "it was deleted here, so its records are only in the source: run 'resume --all' to mirror it again, or exclude it"
+                                            : "it has no mirror yet, so its records are only in the source: repeat the command when it is mirroring, or exclude it"));
         }
     }
 

@@ -50,8 +50,9 @@ final class MirrorEndpoints {
                 action(
                                 api,
                                 "promote",
-                                request -> commands(request).promote(request.isSet("skip_groups"), Optional.empty()))
-                        .asking("validate_only", "skip_groups"),
+                                request -> commands(request)
+                                        .promote(request.isSet("skip_groups"), request.isSet("accept_loss")))
+                        .asking("validate_only", "skip_groups", "accept_loss"),
                 action(api, "failover", request -> commands(request).failover()),
                 action(api, "truncate-and-restore", MirrorEndpoints::reverse).asking("validate_only", "confirm"),
                 action(

@@ -5,6 +5,7 @@ import io.ottla.mirror.link.LinkSync;
 import io.ottla.mirror.link.Swap;
 import io.ottla.mirror.link.admin.MirrorTopic;
 import io.ottla.mirror.link.groups.GroupSync;
+import io.ottla.mirror.link.watch.LeftBehind;
 import io.ottla.parts.MirrorState;
 import io.ottla.parts.stall.Stall;
 import java.util.ArrayList;
@@ -85,7 +86,9 @@ record MirrorStatus(
                 .flatMap(reasons -> reasons)
                 .filter(text -> topic.isLinked() && !text.isEmpty())
                 .findFirst()
-                .orElse(problems.getOrDefault(Swap.SUBJECT + topic.name(), ""));
+                .orElse(problems.getOrDefault(
+                        Swap.SUBJECT + topic.name(),
+                        topic.isLinked() ? "" : problems.getOrDefault(LeftBehind.SUBJECT + topic.name(), "")));
     }
 
     /** The partitions of the mirror, and those that only its source has. */

@@ -60,7 +60,11 @@ class MonitoringDocsTest {
         List<String> all = new ArrayList<>(names);
         all.add(CertificateFamilies.expiry(Map.of()).getMetadata().getName());
         // The tests of Connect, Mirror and the balancer scrape these.
-        all.addAll(List.of("ottla_connect_stalled_seconds", "ottla_mirror_stalled_seconds", "ottla_balance_unmet"));
+        all.addAll(List.of(
+                "ottla_connect_stalled_seconds",
+                "ottla_mirror_stalled_seconds",
+                "ottla_mirror_left_behind_records",
+                "ottla_balance_unmet"));
         return all;
     }
 

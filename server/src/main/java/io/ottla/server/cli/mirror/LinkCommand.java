@@ -3,8 +3,6 @@ package io.ottla.server.cli.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.parts.MirrorState;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.UsageError;
@@ -14,10 +12,8 @@ import io.ottla.server.cli.output.JsonOutput;
 import java.io.PrintStream;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code mirror link} commands. They call the HTTP port of the cluster that holds the copies. */
 @Command(name = "link", description = "Copy topics from another cluster with identical offsets, and fail over.")
 public final class LinkCommand extends CommandGroup {
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final String ACCEPT_LOSS = "Give up the records that the source has taken since a promote.";
 
     private final Console console;
 
@@ -112,9 +108,16 @@ public final class LinkCommand extends CommandGroup {
     @Command(name = "delete", description = "Delete a link and keep its topics.")
     void delete(
             @Mixin LinkOptions.Change link,
-            @Option(names = "--force", description = "Fail over the topics that it still mirrors.") boolean force) {
+            @Option(
+                            names = "--force",
+                            description = "Fail over the topics that it still mirrors. Implies --accept-loss.")
+                    boolean force,
+            @Option(names = "--accept-loss", description = ACCEPT_LOSS) boolean acceptLoss) {
         link.api.cluster().announce(console);
-        link.send("DELETE", "", "&force=" + force, "");
+        // The answer to the deletion has no body, and the link's reports go with it.
+        JsonNode before = link.api.get(LinkOptions.path(link.name));
+        link.send("DELETE", "", "&force=" + force + (acceptLoss ? "&accept_loss=true" : ""), "");
+        LinkTables.lastWords(console.err(), before);
         confirm(link, link.dryRun ? "would delete" : "deleted");
     }
 
@@ -152,10 +155,21 @@ public final class LinkCommand extends CommandGroup {
                             names = "--skip-groups",
                             description =
                                     "Do not wait for groups that have members here. Their offsets are not copied.")
-                    boolean skipGroups) {
-        JsonNode results = topics.send("promote", skipGroups ? "&skip_groups=true" : "");
+                    boolean skipGroups,
+            @Option(
+                            names = "--cancel-on-timeout",
+                            description = "Cancel the promotes that have not ended after --wait.")
+                    boolean cancel,
+            @Option(names = "--accept-loss", description = ACCEPT_LOSS) boolean acceptLoss) {
+        if (cancel && seconds == 0) {
+            throw new UsageError("--cancel-on-timeout needs a --wait above 0");
+        }
+        JsonNode results = topics.send(
+                "promote", (skipGroups ? "&skip_groups=true" : "") + (acceptLoss ? "&accept_loss=true" : ""));
         if (!topics.link.dryRun && seconds > 0) {
-            awaitWritable(topics.link, results, Duration.ofSeconds(seconds));
+            PendingPromotes pending = new PendingPromotes(topics.link, results);
+            pending.await(Duration.ofSeconds(seconds));
+            pending.giveUp(cancel);
         }
         reportDeparture(topics, results);
     }
@@ -186,38 +200,6 @@ public final class LinkCommand extends CommandGroup {
         Map<String, String> request = Map.of("topic_name", topic);
         api.send("POST", "/-/mirrors:unfreeze", JsonOutput.text(request));
         api.output.print(console.out(), request, out -> out.println(topic + ": writable"));
-    }
-
-    /** Updates the results of a promote until all topics are writable or the time is over. */
-    private static void awaitWritable(LinkOptions.Change link, JsonNode results, Duration limit) {
-        Map<String, ObjectNode> pending = new HashMap<>();
-        for (JsonNode one : results) {
-            if (one instanceof ObjectNode accepted && !one.hasNonNull("error_code")) {
-                pending.put(one.path("mirror_topic_name").asText(), accepted);
-            }
-        }
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!pending.isEmpty() && System.nanoTime() - deadline < 0) {
-            LockSupport.parkNanos(POLL.toNanos());
-            for (JsonNode mirror :
-                    link.api.get(LinkOptions.path(link.name) + "/mirrors").path("data")) {
-                String topic = mirror.path("mirror_topic_name").asText();
-                String state = mirror.path("state").asText();
-                ObjectNode one = pending.get(topic);
-                if (one != null && MirrorState.of(state) == MirrorState.WRITABLE) {
-                    one.put("message", LinkTables.promoted(mirror, one));
-                    pending.remove(topic);
-                } else if (one != null) {
-                    one.put(
-                            "message",
-                            ("still " + state + " " + mirror.path("reason").asText()).strip()
-                                    + "; the promote continues until resume cancels it");
-                }
-            }
-        }
-        pending.values()
-                .forEach(one -> one.put("error_code", 408)
-                        .put("error_message", one.path("message").asText()));
     }
 
     private void reportDeparture(LinkOptions.OnTopics topics, JsonNode results) {

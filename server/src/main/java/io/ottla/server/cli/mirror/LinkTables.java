@@ -89,6 +89,17 @@ final class LinkTables {
                 + (result.hasNonNull("warning") ? "; " + text(result, "warning") : "");
     }
 
+    /** What a link that is deleted could not tell about its promoted topics. */
+    static void lastWords(PrintStream out, JsonNode link) {
+        JsonNode unknown = link.path("warnings").path("promoted topics");
+        if (unknown.isTextual()) {
+            out.println("warning: " + unknown.asText());
+        } else if (link.hasNonNull("link_error_message")) {
+            out.println("warning: the link has not compared its topics with the source: "
+                    + text(link, "link_error_message"));
+        }
+    }
+
     private static void problems(PrintStream out, JsonNode link) {
         String name = "link " + text(link, "link_name");
         if (link.hasNonNull("stalled")) {
