@@ -200,8 +200,13 @@ class RepairCommandsTest {
         cluster.run(0, "produce copied --schema --file " + cluster.file("{\"id\":1}\n{\"id\":2}"));
         Path lines = cluster.file(cluster.run(0, "tail copied --json --decode").out());
 
-        assertThat(cluster.run(0, "produce copied --json --file " + lines).err())
+        cluster.run(0, "topic create elsewhere");
+
+        assertThat(cluster.run(0, "produce elsewhere --json --file " + lines).err())
                 .containsOnlyOnce("keeps its schema id");
+        assertThat(cluster.run(0, "produce copied --json --file " + lines).err())
+                .as("the topic has these records, so their registry is this one")
+                .doesNotContain("schema id");
         assertThat(cluster.run(0, "produce copied --json --schema --file " + lines)
                         .err())
                 .doesNotContain("schema id");
