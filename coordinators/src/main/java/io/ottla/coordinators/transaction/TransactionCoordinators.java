@@ -5,6 +5,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicBatchLimit;
 import io.ottla.actors.metadata.MetadataCache;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.Recoveries;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.ClusterClock;
@@ -34,9 +35,15 @@ public final class TransactionCoordinators {
     private final TransactionMarkers markers;
     private final int nodeId;
     private final RemoteTransactions remote;
+    private final MetadataCache metadata;
 
     private TransactionCoordinators(
-            Coordinators coordinators, TransactionMarkers markers, int nodeId, RemoteTransactions remote) {
+            Coordinators coordinators,
+            TransactionMarkers markers,
+            int nodeId,
+            RemoteTransactions remote,
+            MetadataCache metadata) {
+        this.metadata = metadata;
         this.coordinators = coordinators;
         this.markers = markers;
         this.nodeId = nodeId;
@@ -73,7 +80,7 @@ public final class TransactionCoordinators {
                 diskReads,
                 clock);
         way.coordinators = Optional.of(coordinators);
-        return new TransactionCoordinators(coordinators, markers, nodeId, remote);
+        return new TransactionCoordinators(coordinators, markers, nodeId, remote, metadata);
     }
 
     /** From the markers back to who asked for them, which is made after them. */
@@ -103,6 +110,9 @@ public final class TransactionCoordinators {
     private void send(CoordinatorCommand command) {
         if (command.entityId().isEmpty() || command.entityId().length() > MAX_ID_CHARS) {
             command.refuse(Errors.INVALID_REQUEST);
+        } else if (command instanceof TransactionCommand own
+                && own.isFencedBelow(Recoveries.of(metadata.image()).firstProducerId())) {
+            command.refuse(Errors.PRODUCER_FENCED);
         } else {
             coordinators.tell(command);
         }

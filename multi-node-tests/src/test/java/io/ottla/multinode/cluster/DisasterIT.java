@@ -30,9 +30,12 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -114,6 +117,50 @@ class DisasterIT {
             survivor.restart();
             assertThat(cluster.voters()).containsExactly(3);
             cluster.closeAndForget();
+        }
+    }
+
+    /** The job has read further than the restored output goes, so it must not commit that position. */
+    @Test
+    void aJobThatRunsThroughARestoreIsFenced() {
+        NodeSettings settings = NodeSettings.named("job")
+                .with("transaction.state.log.num.partitions", "1")
+                .with("offsets.topic.num.partitions", "1");
+        Map<String, Object> job = JavaClients.throughFaults(Map.of("transactional.id", "job"));
+        try (OttlaProcess node = OttlaProcess.start(ServiceUser.run(settings, folder.resolve("node")));
+                Producer<String, String> running = JavaClients.producer(node.bootstrap(), job);
+                Consumer<String, String> input = JavaClients.consumer(node.bootstrap(), Map.of("group.id", "job"))) {
+            JavaClients.createTopic(node.bootstrap(), ORDERS, 1, Map.of());
+            running.initTransactions();
+            node.terminate();
+            backUp(node);
+            node.restart();
+            running.beginTransaction();
+            send(running, "lost");
+            node.kill9();
+            putBack(node);
+            recover(node).output();
+            node.restart();
+
+            assertThatThrownBy(() -> {
+                        running.sendOffsetsToTransaction(
+                                Map.of(new TopicPartition(ORDERS, 0), new OffsetAndMetadata(50)),
+                                input.groupMetadata());
+                        running.commitTransaction();
+                    })
+                    .isInstanceOf(KafkaException.class);
+            assertThatThrownBy(running::abortTransaction).isInstanceOf(KafkaException.class);
+
+            try (Producer<String, String> next = JavaClients.producer(node.bootstrap(), job)) {
+                next.initTransactions();
+                next.beginTransaction();
+                send(next, "again");
+                next.commitTransaction();
+            }
+            assertThat(JavaClients.readAll(node.bootstrap(), ORDERS))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("again");
+            node.closeAndForget();
         }
     }
 

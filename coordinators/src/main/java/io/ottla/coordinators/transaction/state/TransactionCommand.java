@@ -17,6 +17,14 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
     Outcome decideIn(Transaction transaction, Moment now);
 
     /**
+     * Whether this is new work of a producer from before the cluster went back in time (safety rule D1). Its job may stand behind input
+     * whose output is gone, and would commit that position. It may still commit what it has begun, as Flink does for a checkpoint.
+     */
+    default boolean isFencedBelow(long firstSafeId) {
+        return false;
+    }
+
+    /**
      * A producer starts, and fences whoever used the id before.
      *
      * @param known the id and epoch it had, for one that goes on after an error (KIP-360)
@@ -58,6 +66,11 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
         @Override
         public void refuse(Errors error) {
             reply.complete(PartitionsAnswer.of(error));
+        }
+
+        @Override
+        public boolean isFencedBelow(long firstSafeId) {
+            return producer.id() < firstSafeId;
         }
 
         @Override
@@ -103,6 +116,12 @@ public sealed interface TransactionCommand extends CoordinatorCommand {
             OptionalLong freshId,
             Reply<InitResult> reply)
             implements TransactionCommand {
+        /** After an abort, a producer of version 2 would try the same id again without end. */
+        @Override
+        public boolean isFencedBelow(long firstSafeId) {
+            return !commit && producer.id() < firstSafeId;
+        }
+
         @Override
         public void refuse(Errors error) {
             reply.complete(InitResult.failed(error));
