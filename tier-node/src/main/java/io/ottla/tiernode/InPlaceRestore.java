@@ -73,6 +73,13 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
         for (FoundTopic one : forgotten) {
             topics.restore(point.withAdopted(one), true, Shortfall.withoutState(acceptsLoss), point);
         }
+        if (job.hasChanges()) {
+            job.note(
+                    "groups",
+                    "",
+                    "their offsets stay as they are. If those come from a backup, jobs write the adopted records a second time; "
+                            + "'ottla group reset' moves a group ahead");
+        }
         if (job.hasChanges() && !context.hasRepairLevel()) {
             job.note(
                     "cluster",

@@ -107,14 +107,16 @@ record OffsetRestore(
     }
 
     private void restore(StatePart.Group group, List<StatePart.Offset> wanted, RestorePoint.Rewinding rewinding) {
-        Set<TopicPartition> present = present(group);
-        List<StatePart.Offset> missing =
-                wanted.stream().filter(one -> !present.contains(partition(one))).toList();
+        Map<TopicPartition, OffsetAndMetadata> present = present(group);
+        List<StatePart.Offset> missing = wanted.stream()
+                .filter(one -> !present.containsKey(partition(one)))
+                .toList();
         if (missing.size() < wanted.size()) {
             job.skip(
                     "group",
                     group.name(),
                     "it keeps " + Job.count(wanted.size() - missing.size(), "offset") + " that it has here");
+            noteLaterOffsets(group, wanted, present, rewinding);
         }
         if (missing.isEmpty()) {
             return;
@@ -148,13 +150,35 @@ record OffsetRestore(
         }
     }
 
-    private Set<TopicPartition> present(StatePart.Group group) {
+    /** A job that was started too early has committed the end of its input. One that has worked since a restore looks the same. */
+    private void noteLaterOffsets(
+            StatePart.Group group,
+            List<StatePart.Offset> wanted,
+            Map<TopicPartition, OffsetAndMetadata> present,
+            RestorePoint.Rewinding rewinding) {
+        List<String> later = new ArrayList<>();
+        for (StatePart.Offset one : wanted) {
+            OffsetAndMetadata kept = present.get(partition(one));
+            long saved = rewinding.of(group, one).orElse(0);
+            if (kept != null && kept.offset() > saved) {
+                later.add(kept.offset() + " in " + partition(one) + " instead of " + saved);
+            }
+        }
+        if (!later.isEmpty()) {
+            job.note(
+                    "group",
+                    group.name(),
+                    "it has " + later.get(0)
+                            + (later.size() > 1 ? ", and " + Job.count(later.size() - 1, "more such offset") : "")
+                            + ". If it was started before the restore, it skips records: stop it, delete its offsets in the restored topics, and run the command again");
+        }
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> present(StatePart.Group group) {
         try {
-            return GroupPositions.read(admin, group.name(), group.share())
-                    .offsets()
-                    .keySet();
+            return GroupPositions.read(admin, group.name(), group.share()).offsets();
         } catch (GroupIdNotFoundException none) {
-            return Set.of();
+            return Map.of();
         }
     }
 

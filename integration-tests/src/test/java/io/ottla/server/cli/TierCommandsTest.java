@@ -152,6 +152,7 @@ class TierCommandsTest {
                                     "restored topic taken",
                                     "schemas: they are restored already",
                                     "group early: it keeps 1 offset",
+                                    "group early: it has 50 in events-0 instead of 7",
                                     "restored group late: 1 offset",
                                     "skipped group earlier: its offsets in topics that are not restored: taken",
                                     "ACLs: this cluster has 1 of them already"));
