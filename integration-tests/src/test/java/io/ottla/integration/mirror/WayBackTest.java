@@ -411,4 +411,41 @@ class WayBackTest {
                 .isEqualTo("WRITABLE"));
         json(EAST.send("POST", LINKS + "/-/mirrors:unfreeze", Map.of("topic_name", topic)));
     }
+
+    @Test
+    void aGroupThatIsResetOnAMirrorKeepsThatOffset() {
+        EAST.create("again", "a", "b", "c");
+        EAST.commit("again", 3);
+        WEST.link("again", EAST);
+        WEST.awaitCommitted("again", 3);
+        WEST.awaitRounds("again", EAST);
+
+        WEST.commit("again", 1);
+
+        WEST.awaitLink("again", "/warnings/groups behind", "again were lowered here");
+        WEST.awaitRounds("again", EAST);
+        assertThat(WEST.committed("again")).containsValue(1L);
+    }
+
+    @Test
+    void aGapIsSkippedOnceAllGroupsOfTheSourceHavePassedIt() {
+        WEST.mirror("purged", EAST);
+        WEST.act("purged", "pause");
+        EAST.write("purged", "b", "c", "d");
+        EAST.commit("purged", 3);
+        EAST.commit("slower", "purged", new OffsetAndMetadata(2));
+        result(EAST.admin
+                .deleteRecords(Map.of(new TopicPartition("purged", 0), RecordsToDelete.beforeOffset(3)))
+                .all());
+        WEST.act("purged", "resume");
+        WEST.awaitStatus("purged", "/state", "GAP");
+        WEST.awaitRounds("purged", EAST);
+        WEST.awaitRecords("purged", "0:a");
+
+        EAST.commit("slower", "purged", new OffsetAndMetadata(3));
+
+        WEST.awaitRecords("purged", "3:d");
+        WEST.awaitStatus("purged", "/mirror_lags/0/lost_records", "2");
+        WEST.awaitCommitted("purged", 3);
+    }
 }

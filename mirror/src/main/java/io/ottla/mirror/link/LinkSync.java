@@ -10,6 +10,7 @@ import io.ottla.mirror.link.admin.Notes;
 import io.ottla.mirror.link.groups.CopiedOffsets;
 import io.ottla.mirror.link.groups.GroupSync;
 import io.ottla.mirror.link.groups.OffsetWarnings;
+import io.ottla.mirror.link.groups.PassedGaps;
 import io.ottla.mirror.link.watch.LeftBehind;
 import io.ottla.parts.MirrorState;
 import java.util.ArrayList;
@@ -128,6 +129,7 @@ public final class LinkSync {
         topics.checkPaused(
                 all.stream().filter(mirror -> mirror.is(MirrorState.PAUSED)).toList());
         Map<String, String> problems = new TreeMap<>();
+        attempt("gaps", problems, () -> PassedGaps.skip(source, target, active));
         attempt(MEMORY, problems, () -> copied.load(clients.all(), target, clients.timeout()));
         problems.putAll(copyAclsAndGroups(link, source, all, active, GroupSync.Occasion.ROUND));
         attempt(MEMORY, problems, () -> copied.save(clients::producer, target));

@@ -135,6 +135,7 @@ final class MirrorDecisions {
             MirroredPartition state = draft.stateOf(partition);
             state.trouble()
                     .flatMap(Trouble::remedy)
+                    .filter(cut -> arguments.find("only").isEmpty() || isPassedGap(topic, partition, cut))
                     .ifPresent(cut -> draft.change(
                             partition,
                             1,
@@ -142,6 +143,16 @@ final class MirrorDecisions {
                                     .withCut(cut)));
         }
         return draft.events(topic.mirrorState());
+    }
+
+    /** Whether the source's groups have read all that the cut skips, and the mirror keeps nothing that its source deletes. */
+    private boolean isPassedGap(TopicImage topic, PartitionImage partition, Cut cut) {
+        String passed = partition.partition() + ".passed.offset";
+        return cut.kind() == Cut.Kind.SKIP
+                && topic.mirrorState() == State.MIRRORING
+                && arguments.find(passed).isPresent()
+                && arguments.offset(passed) >= cut.offset()
+                && !Links.keepsRetention(image, topic.mirror().orElseThrow().link(), name);
     }
 
     private List<MetadataEvent> failOver(TopicImage topic) {

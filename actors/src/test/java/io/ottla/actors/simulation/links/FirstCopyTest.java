@@ -54,6 +54,26 @@ class FirstCopyTest {
         assertThat(state()).isEqualTo("DIVERGED");
     }
 
+    @Test
+    void aKeeperAcceptsOnlyAGapThatTheSourcesGroupsHavePassed() {
+        answer(batch(1, 2));
+        answer(new SourceAnswer.OutOfRange(50, 100));
+
+        controller.command("accept", "only=passed", "0.passed.offset=49");
+        assertThat(state()).isEqualTo("GAP");
+        controller.command("accept", "only=passed", "0.passed.offset=50");
+        assertThat(controller.mirror().partition(0).lostRecords()).isEqualTo(48);
+    }
+
+    @Test
+    void aKeeperAcceptsNoTruncation() {
+        answer(new SourceAnswer.OutOfRange(0, 0));
+
+        controller.command("accept", "only=passed", "0.passed.offset=50");
+
+        assertThat(state()).isEqualTo("DIVERGED");
+    }
+
     private String state() {
         return LinkDescriptions.state(controller.mirror(), 0);
     }

@@ -154,6 +154,7 @@ final class FailoverReport {
                                         ? "its source was recreated, so it has no record of the new topic"
                                         : stopped(topic.name()),
                                 problems.getOrDefault(OffsetWarnings.AHEAD, ""),
+                                problems.getOrDefault(OffsetWarnings.BEHIND, ""),
                                 problems.getOrDefault(GroupSync.REFUSED + topic.name(), ""),
                                 problems.getOrDefault(GroupSync.SUBJECT, ""),
                                 problems.getOrDefault(OffsetWarnings.EARLY, ""),

@@ -207,7 +207,8 @@ final class MirrorCommands {
                         .anyMatch(topic -> topic.isLinked() && !mirrors.containsKey(topic.name()));
         Map<String, String> problems = Notes.PROBLEM.read(link);
         Map<String, String> warnings = Notes.WARNING.read(link);
-        String aboutGroups = Stream.of(GroupSync.SUBJECT, OffsetWarnings.EARLY, OffsetWarnings.AHEAD)
+        String aboutGroups = Stream.of(
+                        GroupSync.SUBJECT, OffsetWarnings.EARLY, OffsetWarnings.AHEAD, OffsetWarnings.BEHIND)
                 .flatMap(subject -> Stream.ofNullable(warnings.get(subject)))
                 .collect(Collectors.joining("; "));
         for (String name : mirrors.keySet()) {

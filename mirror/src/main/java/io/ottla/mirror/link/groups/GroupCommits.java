@@ -20,9 +20,11 @@ final class GroupCommits {
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> wanted;
     private final CopiedOffsets previous;
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> current;
+    private final Map<TopicPartition, Long> ends;
     private final Map<String, Map<TopicPartition, OffsetAndMetadata>> changes = new HashMap<>();
     private final Map<String, Set<TopicPartition>> refused = new TreeMap<>();
     private final Set<String> ahead = new TreeSet<>();
+    private final Set<String> behind = new TreeSet<>();
     private final Map<String, KafkaException> failures = new TreeMap<>();
 
     /** {@code current} has the groups' offsets here, and {@code ends} those of the mirrors. */
@@ -33,16 +35,20 @@ final class GroupCommits {
             Map<TopicPartition, Long> ends) {
         this.wanted = wanted;
         this.previous = previous;
+        this.ends = ends;
         this.current = current.values();
         current.values().forEach((group, here) -> {
             var offsets = requireNonNull(wanted.get(group));
             changes.put(group, GroupOffsets.changes(offsets, previous.of(group, offsets.keySet()), here, ends));
             offsets.forEach((partition, offset) -> {
                 OffsetAndMetadata own = here.get(partition);
-                if (own != null
-                        && own.offset() > offset.offset()
-                        && !changes.getOrDefault(group, Map.of()).containsKey(partition)) {
+                if (own == null || changes.getOrDefault(group, Map.of()).containsKey(partition)) {
+                    return;
+                }
+                if (own.offset() > offset.offset()) {
                     ahead.add(group);
+                } else if (own.offset() < Math.min(offset.offset(), ends.getOrDefault(partition, 0L))) {
+                    behind.add(group);
                 }
             });
         });
@@ -68,6 +74,11 @@ final class GroupCommits {
     /** The groups that keep a higher offset here than they have at the source. */
     Set<String> ahead() {
         return ahead;
+    }
+
+    /** The groups that keep a lower offset here than the link has copied. */
+    Set<String> behind() {
+        return behind;
     }
 
     /** The commit of a group's changes has failed. */
@@ -116,17 +127,25 @@ final class GroupCommits {
         return failures;
     }
 
-    /** Notes the offsets that need no further commit as copied. */
+    /** Notes what was copied, or needs no commit. An offset that has not arrived must not look like a reset here later. */
     void remember() {
         wanted.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
             // Without the saved offsets, a group that seems to read ahead may have been reset.
-            boolean judged =
-                    previous.isLoaded() || changes.getOrDefault(group, Map.of()).containsKey(partition);
-            if (judged
-                    && !failures.containsKey(group)
-                    && !refused.getOrDefault(group, Set.of()).contains(partition)) {
-                previous.put(group, partition, offset.offset());
+            OffsetAndMetadata due = changes.getOrDefault(group, Map.of()).get(partition);
+            boolean judged = previous.isLoaded() || due != null;
+            boolean lacking = refused.containsKey(group)
+                    && due != null
+                    && (requireNonNull(refused.get(group)).contains(partition) || isBehind(group, partition));
+            if (judged && !failures.containsKey(group) && !lacking) {
+                previous.put(group, partition, due == null ? arrived(group, partition, offset) : due.offset());
             }
         }));
+    }
+
+    /** Without a commit, an offset past the mirror's end has arrived only as far as the group stands here. */
+    private long arrived(String group, TopicPartition partition, OffsetAndMetadata offset) {
+        OffsetAndMetadata own = current.getOrDefault(group, Map.of()).get(partition);
+        long end = ends.getOrDefault(partition, Long.MAX_VALUE);
+        return own != null && own.offset() == end ? Math.min(end, offset.offset()) : offset.offset();
     }
 }

@@ -52,10 +52,11 @@ public final class GroupOffsets {
     }
 
     /**
-     * The wanted offsets that the target lacks. A group that reads ahead on the mirror keeps its position until it moves at the source.
+     * The wanted offsets that the target lacks. A group that reads ahead on the mirror, or was reset there for a replay, keeps its
+     * position until it moves at the source.
      *
      * @param source the group's offsets at the source
-     * @param previous its offsets there in earlier rounds, as far as they are known
+     * @param previous what earlier rounds have copied, as far as they are known
      */
     static Map<TopicPartition, OffsetAndMetadata> changes(
             Map<TopicPartition, OffsetAndMetadata> source,
@@ -68,7 +69,9 @@ public final class GroupOffsets {
             OffsetAndMetadata there = source.getOrDefault(partition, offset);
             boolean moved = previous.getOrDefault(partition, there.offset()) != there.offset();
             boolean readsAhead = here != null && here.offset() > there.offset() && !moved;
-            if (!readsAhead && !offset.equals(here)) {
+            boolean replays =
+                    here != null && here.offset() < offset.offset() && previous.containsKey(partition) && !moved;
+            if (!readsAhead && !replays && !offset.equals(here)) {
                 changes.put(partition, offset);
             }
         });

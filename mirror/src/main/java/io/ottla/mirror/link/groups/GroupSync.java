@@ -280,6 +280,7 @@ public final class GroupSync {
                                         : "; a lease that a node has given out counts as a member until it ends")));
         commits.remember();
         warnings.ahead(commits.ahead());
+        warnings.behind(commits.behind());
         return commits.failures();
     }
 

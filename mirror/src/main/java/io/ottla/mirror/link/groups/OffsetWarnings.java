@@ -20,6 +20,9 @@ public final class OffsetWarnings {
     /** The subject of the warning about groups whose offsets the link does not lower. */
     public static final String AHEAD = "groups ahead";
 
+    /** The subject of the warning about groups that were reset here. */
+    public static final String BEHIND = "groups behind";
+
     private static final String NO_GROUPS =
             "no offsets are copied, because the source shows no groups: allow DESCRIBE on"
                     + " the groups or the cluster there, or set consumer.offset.sync.enable=false";
@@ -35,6 +38,7 @@ public final class OffsetWarnings {
     private List<TopicPartition> passed = List.of();
     private Set<String> raised = Set.of();
     private Set<String> ahead = Set.of();
+    private Set<String> behind = Set.of();
     private boolean groupsHidden;
     private boolean sharesUnserved;
 
@@ -77,6 +81,11 @@ public final class OffsetWarnings {
     /** The groups that keep a higher offset here than they have at the source. */
     void ahead(Set<String> groups) {
         ahead = groups;
+    }
+
+    /** The groups that keep a lower offset here than the link has copied. */
+    void behind(Set<String> groups) {
+        behind = groups;
     }
 
     /** A round has compared the offsets in all partitions of these topics. */
@@ -126,6 +135,12 @@ public final class OffsetWarnings {
                     AHEAD,
                     "the offsets of " + GroupSync.named(ahead)
                             + " are higher here than at the source, and stay; reset them here unless they have read here");
+        }
+        if (!behind.isEmpty() && !linked.isEmpty()) {
+            warnings.put(
+                    BEHIND,
+                    "the offsets of " + GroupSync.named(behind)
+                            + " were lowered here, and stay until they move at the source, so records are read again");
         }
         return warnings;
     }

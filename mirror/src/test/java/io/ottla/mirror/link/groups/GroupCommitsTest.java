@@ -42,7 +42,46 @@ class GroupCommitsTest {
 
         assertThat(commits.refusedByTopic()).isEqualTo(Map.of("waiting", Set.of("billing")));
         assertThat(commits.failures()).isEmpty();
-        assertThat(previous.of("billing", ENDS.keySet())).containsOnlyKeys(MOVED);
+        assertThat(previous.of("billing", ENDS.keySet()))
+                .as("neither offset has arrived")
+                .isEmpty();
+    }
+
+    @Test
+    void membersThatHaveReachedTheSourcesOffsetNeedNoLaterCommit() {
+        previous.put("billing", MOVED, 5);
+        previous.put("billing", WAITING, 5);
+        GroupCommits commits =
+                commits(at(7), Map.of(MOVED, new OffsetAndMetadata(9), WAITING, new OffsetAndMetadata(6)));
+        commits.failed("billing", new UnknownMemberIdException("not empty"));
+        commits.membersRead("billing", Set.of("moved", "waiting"), false);
+        commits.remember();
+
+        assertThat(previous.of("billing", ENDS.keySet())).isEqualTo(Map.of(MOVED, 7L, WAITING, 5L));
+    }
+
+    @Test
+    void aResetHereStaysUntilTheGroupMovesAtTheSource() {
+        commits(at(90), Map.of()).remember();
+
+        GroupCommits afterTheReset = commits(at(90), at(10));
+
+        assertThat(afterTheReset.changes()).isEmpty();
+        assertThat(afterTheReset.behind()).containsExactly("billing");
+        assertThat(commits(at(91), at(10)).changes()).isEqualTo(Map.of("billing", at(91)));
+    }
+
+    @Test
+    void anOffsetThatWasLoweredToTheMirrorsEndFollowsThatEnd() {
+        commits(at(150), Map.of()).remember();
+
+        var commits = new GroupCommits(
+                Map.of("billing", at(150)),
+                previous,
+                new Answers<>(Map.of("billing", at(100)), Map.of()),
+                Map.of(MOVED, 200L, WAITING, 200L));
+
+        assertThat(commits.changes()).isEqualTo(Map.of("billing", at(150)));
     }
 
     @Test
