@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Does what a section of docs/migrate-from-kafka.md shows, in one folder and with a test's addresses. */
+/** Does what a section of the pages about migrations shows, in one folder and with a test's addresses. */
 final class MigrationPage {
     private static final Pattern COMMAND = Pattern.compile("(?m)^\\$ (.*)$");
     private static final Pattern PROPERTIES = Pattern.compile("(?s)```properties\\n(.*?)```");
@@ -26,7 +26,7 @@ final class MigrationPage {
     private final Peers peers;
     private final Path folder;
     private final Map<String, String> addresses;
-    private final List<String> sections;
+    private final List<String> sections = new ArrayList<>();
     private final List<PeerProcess> jobs = new ArrayList<>();
 
     /** The addresses are by the names of the page's variables. */
@@ -34,8 +34,10 @@ final class MigrationPage {
         this.peers = peers;
         this.folder = folder;
         this.addresses = addresses;
-        sections = List.of(Files.readString(Build.compatibilityPage().resolveSibling("migrate-from-kafka.md"))
-                .split("(?m)^## "));
+        for (String page : List.of("migrate-from-kafka.md", "migrate-in-stages.md")) {
+            sections.addAll(List.of(Files.readString(Build.compatibilityPage().resolveSibling(page))
+                    .split("(?m)^## ")));
+        }
     }
 
     /** Appends a section's properties to the file that it names, runs its commands, and returns their output. */
@@ -65,8 +67,8 @@ final class MigrationPage {
         String command = Pattern.compile("\\$([A-Z]+)")
                 .matcher(written)
                 .replaceAll(variable -> addresses.get(variable.group(1)));
-        if (command.equals("kill %1")) {
-            jobs.get(0).terminate();
+        if (command.startsWith("kill %")) {
+            jobs.get(Integer.parseInt(command.substring("kill %".length())) - 1).terminate();
             return "";
         }
         if (command.endsWith(" &")) {
