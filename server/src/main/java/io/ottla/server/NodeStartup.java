@@ -49,6 +49,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +98,10 @@ final class NodeStartup {
         try {
             return Awaits.unchecked(() -> startup.serve(startup.admit()));
         } catch (RuntimeException | Error failure) {
-            // Akka refuses new actors and timers with this exception while it ends.
-            boolean endedFirst = Stages.unwrap(failure) instanceof IllegalStateException && startup.actorsEnd();
+            // While it ends, Akka refuses new actors and timers with the first, and callbacks with the second.
+            Throwable cause = Stages.unwrap(failure);
+            boolean endedFirst = (cause instanceof IllegalStateException || cause instanceof RejectedExecutionException)
+                    && startup.actorsEnd();
             try {
                 Awaits.uninterruptibly(startup.resources::close);
             } catch (RuntimeException alsoFailed) {

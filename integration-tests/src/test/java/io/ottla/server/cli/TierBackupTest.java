@@ -326,7 +326,7 @@ class TierBackupTest {
             assertThat(operator.tier(1, 0, "status --topic whole")).doesNotContain("ahead");
             assertThat(whole.write(10, 15).flushToStore().readFrom(0)).isEqualTo(numbers(0, 15));
 
-            operator.tier(1, 0, "restore --in-place --execute");
+            assertThat(operator.tier(1, 0, "restore --in-place --execute")).contains("their offsets stay as they are");
             assertThat(behind.write(10, 15).readFrom(0)).isEqualTo(numbers(0, 15));
         }
     }
