@@ -73,8 +73,8 @@ public record Component(
         return Optional.of((kind == PluginKind.PREDICATE ? "Predicates: " : "Transforms: ") + alias);
     }
 
-    /** A new object that is not configured yet. A copy in the preferred folder wins. */
-    public <T> Loaded<T> create(Plugins plugins, @Nullable Path preferred, Class<T> type) {
+    /** A new object that is not configured yet. A copy in a preferred folder wins. */
+    public <T> Loaded<T> create(Plugins plugins, List<Path> preferred, Class<T> type) {
         if (className == null) {
             throw new ConnectException(key + " is missing; set it to a class name");
         }

@@ -3,9 +3,12 @@ package io.ottla.connect.definition;
 import io.ottla.connect.plugin.Loaded;
 import io.ottla.connect.plugin.PluginInfo;
 import io.ottla.connect.plugin.PluginKind;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigTransformerResult;
 import org.apache.kafka.connect.connector.Connector;
@@ -14,6 +17,7 @@ import org.apache.kafka.connect.errors.ConnectException;
 /**
  * A connector's configuration, ready for use.
  *
+ * @param keptFolders the plugin folders that it prefers to those with newer versions
  * @param config the settings with secrets resolved
  * @param parsed the typed values of the settings in {@link ConnectorKeys}
  * @param secretLifetimeMs the time until the first secret expires
@@ -21,18 +25,20 @@ import org.apache.kafka.connect.errors.ConnectException;
 public record ConnectorDefinition(
         String name,
         PluginInfo plugin,
+        List<Path> keptFolders,
         Map<String, String> config,
         Map<String, Object> parsed,
         long secretLifetimeMs,
         OwnerLogin owner,
         PluginEnvironment environment) {
     /** Resolves and parses a stored configuration, and checks its client overrides. */
-    public static ConnectorDefinition of(String name, Map<String, String> stored, PluginEnvironment environment) {
+    public static ConnectorDefinition of(
+            String name, Map<String, String> stored, List<Path> keptFolders, PluginEnvironment environment) {
         OwnerLogin owner = OwnerLogin.of(stored);
         ConfigTransformerResult resolved = environment.secrets().resolve(OwnerLogin.strip(stored));
         Map<String, String> config = resolved.data();
         config.putIfAbsent("name", name);
-        PluginInfo plugin = environment.plugins().connector(config);
+        PluginInfo plugin = environment.plugins().connector(config, keptFolders);
         Map<String, String> forbidden = environment.forbiddenOverrides(plugin, config);
         if (!forbidden.isEmpty()) {
             throw new ConnectException(String.join("; ", forbidden.values()));
@@ -40,6 +46,7 @@ public record ConnectorDefinition(
         return new ConnectorDefinition(
                 name,
                 plugin,
+                keptFolders,
                 config,
                 ConnectorKeys.of(plugin.kind(), config).parse(config),
                 resolved.ttls().values().stream().min(Long::compare).orElse(Long.MAX_VALUE),
@@ -81,6 +88,12 @@ public record ConnectorDefinition(
 
     private static String word(String text, int maxChars) {
         return text.matches("[\\w.-]{1," + maxChars + "}") ? text : Integer.toHexString(text.hashCode());
+    }
+
+    /** Where the converters and transforms that it names are looked for first: beside its class, then in the kept folders. */
+    public List<Path> preferredFolders() {
+        return Stream.concat(Stream.ofNullable(plugin.location()), keptFolders.stream())
+                .toList();
     }
 
     /** A new connector object. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
@@ -35,7 +36,7 @@ public final class ConnectorValidator {
     private ConnectorValidator(PluginEnvironment environment, Map<String, String> config) {
         this.environment = environment;
         this.config = config;
-        this.plugin = environment.plugins().connector(config);
+        this.plugin = environment.plugins().connector(config, List.of());
     }
     /** Runs all checks. It throws a {@link ConnectException} if the connector's class is unknown or cannot be loaded. */
     public static Validation validate(PluginEnvironment environment, Map<String, String> stored) {
@@ -144,7 +145,8 @@ public final class ConnectorValidator {
                         environment.plugins().names(component.kind()),
                         List.of())));
         guarded(component.key(), () -> {
-            try (Loaded<Object> loaded = component.create(environment.plugins(), plugin.location(), Object.class)) {
+            try (Loaded<Object> loaded = component.create(
+                    environment.plugins(), Stream.ofNullable(plugin.location()).toList(), Object.class)) {
                 loaded.run(instance -> {
                     ConfigDef definition = definitionOf(instance);
                     findings.add(component.prefix(), definition, definition.validate(component.settings()));

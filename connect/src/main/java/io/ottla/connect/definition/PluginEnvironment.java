@@ -39,7 +39,7 @@ public record PluginEnvironment(
                         PluginKind.OVERRIDE_POLICY,
                         settings.text("connector.client.config.override.policy", "All"),
                         null,
-                        null),
+                        List.of()),
                 ConnectorClientConfigOverridePolicy.class);
         policy.run(plugin -> plugin.configure(settings.values()));
         return new PluginEnvironment(settings, plugins, secrets, policy, clients);

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigTransformer;
@@ -27,7 +29,7 @@ public final class Secrets implements AutoCloseable {
                 throw new ConfigException(PROVIDERS + " names " + name + "; set " + prefix + ".class");
             }
             Loaded<ConfigProvider> provider = plugins.create(
-                    plugins.find(PluginKind.CONFIG_PROVIDER, className, null, null), ConfigProvider.class);
+                    plugins.find(PluginKind.CONFIG_PROVIDER, className, null, List.of()), ConfigProvider.class);
             provider.run(plugin -> plugin.configure(ConnectorKeys.below(worker, prefix + ".param.")));
             providers.put(name, provider);
         }
@@ -67,6 +69,17 @@ public final class Secrets implements AutoCloseable {
             }
         });
         return hidden;
+    }
+
+    /** The first reference in the value to one of the worker's providers. */
+    public static Optional<String> referenceToProvider(String value, Map<String, String> worker) {
+        List<String> providers = ConnectorKeys.list(worker.get(PROVIDERS));
+        return ConfigTransformer.DEFAULT_PATTERN
+                .matcher(value)
+                .results()
+                .filter(reference -> providers.contains(reference.group(1)))
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     static boolean hasReference(@Nullable String value) {

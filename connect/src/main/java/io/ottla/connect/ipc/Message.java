@@ -17,8 +17,9 @@ public sealed interface Message extends PipeMessage {
     record Start(Map<String, String> properties, long backoffMs, long maxBackoffMs, long stopTimeoutMs)
             implements Message {}
 
-    /** Everything that the worker is to run, and its log levels. */
-    record Assign(List<Assignment> assignments, Map<String, String> logLevels) implements Message {}
+    /** Everything that the worker is to run, its log levels, and the plugin folders that each connector keeps. */
+    record Assign(List<Assignment> assignments, Map<String, String> logLevels, Map<String, List<String>> pluginFolders)
+            implements Message {}
 
     /** Tasks may write for this long. The lost units may already run elsewhere, and end without a flush. */
     record Lease(long durationMs, List<Unit> lost) implements Message {
@@ -93,6 +94,7 @@ public sealed interface Message extends PipeMessage {
         VALIDATE,
         DESCRIBE,
         FENCE,
+        RESOLVE,
         READ_OFFSETS,
         ALTER_OFFSETS,
         RESET_OFFSETS

@@ -3,11 +3,13 @@ package io.ottla.connect.node;
 import io.ottla.connect.definition.Component;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.plugin.PluginInfo;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges whether this node can run a connector, without running any plugin. It may read the plugin folders. */
@@ -27,6 +29,24 @@ record Abilities(InstalledPlugins plugins, HostSettings worker, BooleanSupplier 
                 && Component.all(config, worker.values()).stream().allMatch(this::canRun);
     }
 
+    /** The folders with the newest versions of the connector and its components. Empty while the connector is not installed. */
+    List<String> folders(Map<String, String> config) {
+        Stream<PluginInfo> components =
+                Component.all(config, worker.values()).stream().flatMap(component -> find(component).stream());
+        return plugins.connector(config)
+                .map(connector -> Stream.concat(Stream.of(connector), components)
+                        .flatMap(plugin -> Stream.ofNullable(plugin.location()))
+                        .map(Path::toString)
+                        .distinct()
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private Optional<PluginInfo> find(Component component) {
+        return Optional.ofNullable(component.className())
+                .flatMap(name -> plugins.find(Set.of(component.kind()), name, component.version()));
+    }
+
     /** Equal on nodes whose tasks write alike. */
     int fingerprint() {
         return List.of(worker.exactlyOnce(), simpleName("key.converter"), simpleName("value.converter"))
@@ -43,7 +63,7 @@ record Abilities(InstalledPlugins plugins, HostSettings worker, BooleanSupplier 
         if (name == null || hasReference(name, component.version())) {
             return true;
         }
-        Optional<PluginInfo> plugin = plugins.find(Set.of(component.kind()), name, component.version());
+        Optional<PluginInfo> plugin = find(component);
         boolean hasRegistry =
                 component.settings().containsKey(REGISTRY) || worker.values().containsKey(REGISTRY);
         return plugin.isPresent() && (hasRegistry || !plugin.get().isRegistryConverter());

@@ -4,7 +4,6 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.login.DelegatedLogin;
 import io.ottla.connect.state.ConfigRecords;
 import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.NodeName;
@@ -45,7 +44,7 @@ public final class ConnectNode implements AutoCloseable {
     private final Host host;
     private final NamedCluster cluster;
     private final ConnectorOwners owners;
-    private final Optional<DelegatedLogin> login;
+    private final StoreClients storeClients;
     private final LogLevels levels = new LogLevels();
     private final InstalledPlugins plugins;
     private final String incarnation = Uuid.randomUuid().toString();
@@ -90,7 +89,7 @@ public final class ConnectNode implements AutoCloseable {
         this.settings = settings;
         this.host = host;
         cluster = new NamedCluster(settings.namesCluster(), host.clusterId());
-        login = settings.delegatedLogin();
+        storeClients = new StoreClients(settings, this::resolveInWorker);
         owners = new ConnectorOwners(settings, host.clients(), host.key());
         plugins = new InstalledPlugins(settings.pluginPath());
     }
@@ -246,6 +245,16 @@ public final class ConnectNode implements AutoCloseable {
         return existing;
     }
 
+    private Map<String, String> resolveInWorker(Map<String, String> properties) {
+        Map<String, String> resolved = new HashMap<>();
+        workers()
+                .invoke(Message.Operation.RESOLVE, "", properties, "")
+                .properties()
+                .forEach(property ->
+                        resolved.put(property.getKey(), property.getValue().asText()));
+        return resolved;
+    }
+
     private Map<String, String> workerDefaults() {
         Map<String, String> defaults = new HashMap<>();
         if (host.hasRegistry()) {
@@ -284,6 +293,11 @@ public final class ConnectNode implements AutoCloseable {
         return existing == null ? Map.of() : existing.counters().values();
     }
 
+    /** The id of the cluster that holds Connect's topics. It is unknown until a cluster that the settings name has answered. */
+    public Optional<String> clusterId() {
+        return cluster.id();
+    }
+
     /** The settings. */
     public ConnectSettings settings() {
         return settings;
@@ -314,15 +328,14 @@ public final class ConnectNode implements AutoCloseable {
             Optional.ofNullable(workers).ifPresent(running -> running.stop().join());
             Optional.ofNullable(coordinator).ifPresent(Coordinator::stop);
             Optional.ofNullable(clients).ifPresent(ClusterClients::close);
-            login.ifPresent(DelegatedLogin::close);
+            storeClients.close();
         }
     }
 
     private synchronized void beginIdentification() {
         if (!identifying && !cluster.isKnown()) {
             identifying = true;
-            jobs.untilSuccess(
-                    RETRY_MS, "identification", () -> noteObstacle(() -> cluster.ask(() -> settings.clients(login))));
+            jobs.untilSuccess(RETRY_MS, "identification", () -> noteObstacle(() -> cluster.ask(storeClients::open)));
         }
     }
 
@@ -343,7 +356,7 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     private void tryActivation() {
-        ClusterClients attempt = settings.clients(login);
+        ClusterClients attempt = storeClients.open();
         try {
             InternalTopics internalTopics = new InternalTopics(settings, attempt, name());
             internalTopics.load(attempt, levels);

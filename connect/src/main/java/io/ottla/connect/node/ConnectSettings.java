@@ -9,6 +9,7 @@ import io.ottla.connect.state.ConnectJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class ConnectSettings {
         worker.putIfAbsent("placement.storage.topic", topic("config") + "-placement");
         worker.putIfAbsent("task.shutdown.graceful.timeout.ms", "5000");
         // As in Kafka Connect, admin clients inherit the security settings of the worker file.
-        Map<String, String> fromFile = security();
+        Map<String, String> fromFile = security(worker);
         if (!worker.containsKey("bootstrap.servers")) {
             storeConnection.putAll(asNode);
             Map<String, Object> chosen = new HashMap<>(connection);
@@ -224,23 +225,38 @@ public final class ConnectSettings {
                 .toList();
     }
 
-    /** The login of the node's own clients, if it needs classes that must not run in the node. */
-    Optional<DelegatedLogin> delegatedLogin() {
-        return storeConnection.isEmpty() && DelegatedLogin.isNeeded(security())
-                ? Optional.of(new DelegatedLogin(worker, folders("shared.path"), isolatedJvmOptions()))
+    /** The worker's properties. References to config providers that are plugins are not resolved. */
+    Map<String, String> workerProperties() {
+        return Collections.unmodifiableMap(worker);
+    }
+
+    /** Those of them with which the node's own clients connect. */
+    Map<String, String> connectionProperties() {
+        if (usesSecuredNode()) {
+            return Map.of();
+        }
+        Map<String, String> connection = security(worker);
+        connection.put("bootstrap.servers", worker("bootstrap.servers"));
+        return connection;
+    }
+
+    /** The login of the node's own clients, if the resolved properties name classes that must not run in the node. */
+    Optional<DelegatedLogin> delegatedLogin(Map<String, String> resolved) {
+        return storeConnection.isEmpty() && DelegatedLogin.isNeeded(security(resolved))
+                ? Optional.of(new DelegatedLogin(resolved, folders("shared.path"), isolatedJvmOptions()))
                 : Optional.empty();
     }
 
-    ClusterClients clients(Optional<DelegatedLogin> login) {
+    ClusterClients clients(Map<String, String> resolved, Optional<DelegatedLogin> login) {
         return storeConnection.isEmpty()
                 ? new ClusterClients(
-                        worker("bootstrap.servers"),
-                        login.map(DelegatedLogin::clientSettings).orElseGet(this::security))
+                        resolved.getOrDefault("bootstrap.servers", "").strip(),
+                        login.map(DelegatedLogin::clientSettings).orElseGet(() -> security(resolved)))
                 : new ClusterClients(text(storeConnection.get("bootstrap.servers")), storeConnection);
     }
 
-    private Map<String, String> security() {
-        Map<String, String> security = new HashMap<>(worker);
+    private static Map<String, String> security(Map<String, String> properties) {
+        Map<String, String> security = new HashMap<>(properties);
         security.keySet().removeIf(name -> !name.matches("(security|ssl|sasl)\\..*"));
         return security;
     }

@@ -51,6 +51,7 @@ public final class Coordinator {
     private final TaskGenerations generations;
     private final GenerationGate gate;
     private final Abilities abilities;
+    private final KeptPlugins keptPlugins;
     private final LocalFailures localFailures;
     private final Supplier<Standby> standby;
     private final Periodic jobs = new Periodic();
@@ -76,6 +77,8 @@ public final class Coordinator {
         this.localFailures = new LocalFailures(self);
         this.internalTopics = internalTopics;
         this.workers = workers;
+        keptPlugins =
+                new KeptPlugins(abilities, unit -> internalTopics.placement().lastRestart(unit));
         transactional = connector -> settings.isExactlyOnce()
                 && !abilities.plugins().type(connector.config()).equals("sink");
         // A node may need a session to learn of new tasks, and another to say that its former ones have ended.
@@ -184,6 +187,7 @@ public final class Coordinator {
         if (!connectors.isEmpty()) {
             abilities.plugins().noticeRemovals();
         }
+        keptPlugins.choose(connectors);
         long nowMs = System.currentTimeMillis();
         Set<String> failing = localFailures.find(
                 connectors,
@@ -240,7 +244,7 @@ public final class Coordinator {
                 .toList();
         // A lost unit must be abandoned before the new assignments stop it cleanly.
         renewLeases(suspended);
-        workers.assign(next, !connectors.isEmpty());
+        workers.assign(next, keptPlugins.folders(connectors), !connectors.isEmpty());
         generations.advance(connectors, gate.open());
         checkSecrets(connectors);
     }

@@ -83,7 +83,7 @@ public final class InstalledPlugins {
         PluginIndex current = refreshed();
         return found.computeIfAbsent(query, unused -> {
             try {
-                return Optional.of(current.find(query.kinds(), query.name(), query.range(), null));
+                return Optional.of(current.find(query.kinds(), query.name(), query.range(), List.of()));
             } catch (ConnectException notInstalled) {
                 return Optional.empty();
             }

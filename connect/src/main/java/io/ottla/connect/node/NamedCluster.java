@@ -4,9 +4,11 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.clients.ClusterClients;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out whether Connect's {@code bootstrap.servers} lead to the node's own cluster. Only its id can tell. Thread-safe. */
 final class NamedCluster {
@@ -14,21 +16,25 @@ final class NamedCluster {
 
     private final String ownId;
     private final CountDownLatch known;
-    private volatile boolean foreign;
+    private volatile @Nullable String id;
 
     NamedCluster(boolean isNamed, String ownId) {
         this.ownId = ownId;
         known = new CountDownLatch(isNamed ? 1 : 0);
-        foreign = isNamed;
+        id = isNamed ? null : ownId;
     }
 
     /** Asks for the id. Blocks. */
     void ask(Supplier<ClusterClients> connect) {
         try (ClusterClients clients = connect.get();
                 Admin admin = clients.admin("ottla-connect-topics", TIMEOUT)) {
-            foreign = !ownId.equals(result(admin.describeCluster().clusterId()));
+            id = result(admin.describeCluster().clusterId());
         }
         known.countDown();
+    }
+
+    Optional<String> id() {
+        return Optional.ofNullable(id);
     }
 
     boolean isKnown() {
@@ -42,6 +48,6 @@ final class NamedCluster {
 
     /** True until the id is known. */
     boolean isForeign() {
-        return foreign;
+        return !ownId.equals(id);
     }
 }

@@ -37,7 +37,7 @@ final class WorkerJvm {
     private final Map<Unit, Message.Report> reports = new ConcurrentHashMap<>();
     private final Map<Unit, Heard> runs = new ConcurrentHashMap<>();
     private final LeaseHolders holders = new LeaseHolders();
-    private Message.Assign assigned = new Message.Assign(List.of(), Map.of());
+    private Message.Assign assigned = new Message.Assign(List.of(), Map.of(), Map.of());
 
     private long leaseEndMs = Long.MIN_VALUE;
     private long leaseSentMs;
@@ -115,6 +115,10 @@ final class WorkerJvm {
         return outOfMemory != null || child.exitCode() == Message.OutOfMemory.EXIT_CODE
                 ? "OutOfMemoryError in the worker process" + blame + "; check it or raise ottla.connect.heap"
                 : "The worker process " + child.exitReason() + blame;
+    }
+
+    boolean failedToStart() {
+        return child.failedToStart();
     }
 
     /** The connector that ran out of memory, else the one changed last. Empty if the process was killed from outside. */

@@ -84,12 +84,12 @@ final class WorkerSlot {
         }
     }
 
-    void assign(List<Assignment> next, Map<String, String> logLevels) {
-        assignments = next;
-        exits.keySet().retainAll(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
+    void assign(Message.Assign next) {
+        assignments = next.assignments();
+        exits.keySet().retainAll(assignments.stream().map(Assignment::unit).collect(Collectors.toSet()));
         failedRuns.keySet().retainAll(exits.keySet());
         if (jvm != null || restart.remainingMs() == 0) {
-            started().assign(new Message.Assign(next, logLevels));
+            started().assign(next);
         }
     }
 

@@ -7,7 +7,6 @@ import io.ottla.connect.ipc.Message;
 import io.ottla.connect.state.Assignment;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.Unit;
-import io.ottla.parts.worker.Pipe;
 import io.ottla.parts.worker.PipeMessage;
 import io.ottla.parts.worker.Threads;
 import io.ottla.web.endpoint.HttpError;
@@ -33,6 +32,7 @@ public final class Workers {
     private final WorkerCounters counters = new WorkerCounters();
     private final Map<String, WorkerSlot> isolated = new HashMap<>();
     private List<Assignment> assignments = List.of();
+    private Map<String, List<String>> pluginFolders = Map.of();
     private boolean standby;
     private long neededUntilMs = Long.MIN_VALUE;
     private boolean closed;
@@ -54,17 +54,23 @@ public final class Workers {
     /** Runs plugin code in the shared process, which starts if necessary. Blocks, and throws HttpError on failure. */
     public JsonNode invoke(Message.Operation operation, String name, Map<String, String> config, Object argument) {
         // Validation shows the settings to the plugin and to the caller, and needs no login.
-        Map<String, String> sent = operation == Message.Operation.VALIDATE ? config : owners.withLogin(name, config);
+        Map<String, String> sent = operation == Message.Operation.VALIDATE || operation == Message.Operation.RESOLVE
+                ? config
+                : owners.withLogin(name, config);
+        WorkerJvm jvm = sharedJvm();
         PipeMessage.Reply reply =
-                sharedPipe().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
+                jvm.pipe().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
         if (reply.status() != 200) {
-            throw HttpError.of(reply.status(), reply.body().asText());
+            throw HttpError.of(
+                    reply.status(),
+                    jvm.failedToStart() ? jvm.exitReason() : reply.body().asText());
         }
         return reply.body();
     }
 
     /** Sets what runs here. On standby, the shared process runs even without units, to take some over quickly. */
-    synchronized void assign(List<Assignment> next, boolean onStandby) {
+    synchronized void assign(List<Assignment> next, Map<String, List<String>> keptFolders, boolean onStandby) {
+        pluginFolders = keptFolders;
         assignments = owners.withLogins(next);
         counters.assigned(next.stream().map(Assignment::unit).collect(Collectors.toSet()));
         standby = onStandby;
@@ -90,7 +96,8 @@ public final class Workers {
             neededUntilMs = Threads.nowMs() + IDLE_MS;
         }
         if (Threads.nowMs() < neededUntilMs) {
-            shared.assign(assignmentsOf(name -> !isolated.containsKey(name)), levels.names());
+            shared.assign(new Message.Assign(
+                    assignmentsOf(name -> !isolated.containsKey(name)), levels.names(), pluginFolders));
         } else {
             shared.stop();
         }
@@ -100,7 +107,7 @@ public final class Workers {
                 slot.stop();
                 isolated.remove(name);
             } else {
-                slot.assign(own, levels.names());
+                slot.assign(new Message.Assign(own, levels.names(), pluginFolders));
             }
         });
     }
@@ -128,13 +135,13 @@ public final class Workers {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private synchronized Pipe sharedPipe() {
+    private synchronized WorkerJvm sharedJvm() {
         if (closed) {
             throw HttpError.of(503, "This node is stopping; use another node");
         }
         neededUntilMs = Threads.nowMs() + IDLE_MS;
         supervise();
-        return shared.started().pipe();
+        return shared.started();
     }
 
     private void reap() {

@@ -112,7 +112,7 @@ public final class Converters {
                 component,
                 component.create(
                         connector.environment().plugins(),
-                        own ? connector.plugin().location() : null,
+                        own ? connector.preferredFolders() : connector.keptFolders(),
                         type),
                 configure);
     }

@@ -53,8 +53,8 @@ public final class Transforms<R extends ConnectRecord<R>> {
     @SuppressWarnings("unchecked") // The index has checked the kind, and these plugins accept both record types.
     private static <T extends Configurable> Step<T> open(TaskScope scope, Component component) {
         ConnectorDefinition connector = scope.connector();
-        Loaded<?> plugin = component.create(
-                connector.environment().plugins(), connector.plugin().location(), Configurable.class);
+        Loaded<?> plugin =
+                component.create(connector.environment().plugins(), connector.preferredFolders(), Configurable.class);
         return Step.open(
                 scope, RecordFailure.Stage.TRANSFORMATION, component, (Loaded<T>) plugin, Configurable::configure);
     }

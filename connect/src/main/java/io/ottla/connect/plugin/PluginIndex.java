@@ -80,11 +80,11 @@ public final class PluginIndex {
      * @throws ConnectException if there is none, or if the alias is ambiguous
      */
     public PluginInfo connector(String nameOrAlias, @Nullable String versionRange) {
-        return find(CONNECTORS, nameOrAlias, versionRange, null);
+        return find(CONNECTORS, nameOrAlias, versionRange, List.of());
     }
 
-    /** The same for any kinds. A copy in the preferred folder wins. */
-    public PluginInfo find(Set<PluginKind> kinds, String name, @Nullable String range, @Nullable Path preferred) {
+    /** The same for any kinds. A copy in a preferred folder wins, and one in the first of them most. */
+    public PluginInfo find(Set<PluginKind> kinds, String name, @Nullable String range, List<Path> preferred) {
         List<PluginInfo> named = candidates(kinds, name.strip());
         if (named.isEmpty()) {
             throw new ConnectException("no plugin is named " + name + "; add it to " + pluginPath + " or use one of "
@@ -100,11 +100,19 @@ public final class PluginIndex {
                         || range.isBlank()
                         || range.equals("latest")
                         || parse(range.strip()).containsVersion(version(plugin)))
-                .max(Comparator.comparing(
-                                (PluginInfo plugin) -> preferred != null && preferred.equals(plugin.location()))
+                .max(Comparator.comparing((PluginInfo plugin) -> preference(plugin.location(), preferred))
                         .thenComparing(PluginIndex::version))
                 .orElseThrow(() -> new ConnectException(name + " has no version " + range + "; use one of "
                         + named.stream().map(PluginInfo::version).toList()));
+    }
+
+    private static int preference(@Nullable Path location, List<Path> preferred) {
+        return location != null && preferred.contains(location) ? preferred.size() - preferred.indexOf(location) : 0;
+    }
+
+    /** Whether there are such folders, and it has read them all. */
+    boolean hasFolders(List<Path> locations) {
+        return !locations.isEmpty() && folders.keySet().containsAll(locations);
     }
 
     PluginFolder folder(Path location) {

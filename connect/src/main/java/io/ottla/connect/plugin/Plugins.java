@@ -34,25 +34,26 @@ public final class Plugins implements AutoCloseable {
         index = PluginIndex.scan(pluginPath);
         scannedMs = Threads.nowMs();
     }
-    /** Finds the connector that a configuration names. It sees a new plugin at once, and a replaced one within 2 s. */
-    public PluginInfo connector(Map<String, String> config) {
+    /** Finds the connector that a configuration names. It sees a new plugin at once, and a replaced preferred one within 2 s. */
+    public PluginInfo connector(Map<String, String> config, List<Path> preferred) {
         String name = config.get("connector.class");
         if (name == null) {
             throw new ConnectException("the configuration has no connector.class; set it to an installed connector");
         }
         String version = config.get("connector.plugin.version");
         try {
-            return recent().connector(name, version);
+            return (index.hasFolders(preferred) ? recent() : rescan())
+                    .find(PluginIndex.CONNECTORS, name, version, preferred);
         } catch (ConnectException missing) {
-            return rescan().connector(name, version);
+            return rescan().find(PluginIndex.CONNECTORS, name, version, preferred);
         }
     }
     /** Finds a plugin of any kind. */
     public PluginInfo any(String name, @Nullable String range) {
-        return rescan().find(EnumSet.allOf(PluginKind.class), name, range, null);
+        return rescan().find(EnumSet.allOf(PluginKind.class), name, range, List.of());
     }
-    /** Finds a plugin. A copy in the preferred folder wins over newer ones elsewhere. */
-    public PluginInfo find(PluginKind kind, String name, @Nullable String range, @Nullable Path preferred) {
+    /** Finds a plugin. A copy in a preferred folder wins over newer ones elsewhere. */
+    public PluginInfo find(PluginKind kind, String name, @Nullable String range, List<Path> preferred) {
         return index.find(Set.of(kind), name, range, preferred);
     }
     /** The class names of one kind. */

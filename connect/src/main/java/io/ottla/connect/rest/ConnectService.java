@@ -18,6 +18,7 @@ import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;
 import io.ottla.parts.worker.Threads;
 import io.ottla.web.ConsoleRequests;
+import io.ottla.web.Json;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.Endpoints;
 import io.ottla.web.endpoint.HttpError;
@@ -94,16 +95,19 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
     public Route route() {
         return Directives.extractRequest(request -> {
             if (asksForVersion(request)) {
-                return Directives.complete(Responses.ok(Map.of(
-                        "version",
-                        AppInfoParser.getVersion(),
-                        "commit",
-                        AppInfoParser.getCommitId(),
-                        "kafka_cluster_id",
-                        node.clusterId())));
+                return Directives.complete(Responses.ok(version()));
             }
             return PATHS.matcher(request.getUri().path()).matches() ? api() : Directives.reject();
         });
+    }
+
+    private ObjectNode version() {
+        Optional<String> clusterId =
+                ConnectSettingGroup.isConfigured(settings) ? connect().clusterId() : Optional.of(node.clusterId());
+        return Json.object()
+                .put("version", AppInfoParser.getVersion())
+                .put("commit", AppInfoParser.getCommitId())
+                .put("kafka_cluster_id", clusterId.orElse(null));
     }
 
     @Override

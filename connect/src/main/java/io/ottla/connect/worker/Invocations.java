@@ -69,6 +69,7 @@ final class Invocations {
                         "message",
                         host.alterOffsets(name, config, List.of(ConnectJson.bind(argument, OffsetEntry[].class))));
             case RESET_OFFSETS -> Map.of("message", host.resetOffsets(name, config));
+            case RESOLVE -> host.resolve(config);
             case FENCE -> {
                 host.fenceTasks(name, config, argument.asInt());
                 yield Map.of();

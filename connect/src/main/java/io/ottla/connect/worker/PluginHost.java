@@ -11,6 +11,7 @@ import io.ottla.connect.offsets.OffsetEntry;
 import io.ottla.connect.offsets.OffsetTopic;
 import io.ottla.connect.task.TaskListener;
 import io.ottla.connect.task.TaskSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PluginHost implements AutoCloseable {
     private final PluginEnvironment environment;
     private final OffsetTopic offsets;
+    private volatile Map<String, List<String>> keptFolders = Map.of();
     /** A host with Kafka Connect's worker settings. */
     public PluginHost(Map<String, String> worker) {
         this(worker, ClientFactory.NETWORK);
@@ -35,6 +37,16 @@ final class PluginHost implements AutoCloseable {
     /** The context loader for the worker's own threads, whose Kafka clients may need the shared jars. */
     ClassLoader loader() {
         return environment.plugins().workerLoader();
+    }
+
+    /** Sets the plugin folders that each connector prefers to those with newer versions. Does not block. */
+    void keep(Map<String, List<String>> folders) {
+        keptFolders = folders;
+    }
+
+    /** Worker settings with their references to config providers resolved. */
+    Map<String, String> resolve(Map<String, String> settings) {
+        return environment.secrets().resolve(settings).data();
     }
 
     /** Checks a configuration. An unknown connector class throws {@link ConnectException}. */
@@ -90,7 +102,9 @@ final class PluginHost implements AutoCloseable {
     }
 
     private ConnectorDefinition define(String name, Map<String, String> config) {
-        return ConnectorDefinition.of(name, config, environment);
+        List<Path> kept =
+                keptFolders.getOrDefault(name, List.of()).stream().map(Path::of).toList();
+        return ConnectorDefinition.of(name, config, kept, environment);
     }
 
     @Override

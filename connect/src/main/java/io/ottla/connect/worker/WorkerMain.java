@@ -31,7 +31,8 @@ public final class WorkerMain {
     private @Nullable Started started;
     private boolean stopRequested;
 
-    private record Started(ActorSystem<Supervisor.Command> system, Invocations invocations, long stopTimeoutMs) {
+    private record Started(
+            PluginHost host, ActorSystem<Supervisor.Command> system, Invocations invocations, long stopTimeoutMs) {
         void stop() {
             system.tell(new Supervisor.Shutdown());
             system.getWhenTerminated()
@@ -97,6 +98,7 @@ public final class WorkerMain {
         } else if (started != null && message instanceof Message.Invoke request) {
             started.invocations().submit(request);
         } else if (started != null && message instanceof Message.Assign assign) {
+            started.host().keep(assign.pluginFolders());
             started.system().tell(new Supervisor.Assign(assign.assignments()));
             silence.runs(assign.assignments().stream().map(Assignment::unit).toList());
             assign.logLevels().forEach(WorkerMain::setLevel);
@@ -113,7 +115,7 @@ public final class WorkerMain {
                         settings, new PluginRunFactory(host, node, memory, leases, crashed), this::send, earlierRuns)),
                 "connect",
                 ConfigFactory.load("connect-worker"));
-        Started worker = new Started(system, new Invocations(host, node), settings.stopTimeoutMs());
+        Started worker = new Started(host, system, new Invocations(host, node), settings.stopTimeoutMs());
         // Ctrl-C reaches this process together with the node. Tasks still commit their offsets.
         Runtime.getRuntime().addShutdownHook(Threads.daemon("connect-shutdown", worker::stop));
         Threads.daemon("connect-silence", () -> exitAfterSilence(worker)).start();

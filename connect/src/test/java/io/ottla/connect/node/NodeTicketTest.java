@@ -25,7 +25,9 @@ class NodeTicketTest {
         Map<String, String> worker = settings.start(Map.of()).properties();
         assertThat(worker).containsEntry("bootstrap.servers", "clients:1").doesNotContainValue("node-ticket");
         assertThat(worker.get("producer.sasl.jaas.config")).contains("ScramLoginModule", "etl");
-        assertThat(settings.clients(Optional.empty()).connection()).containsEntry("sasl.jaas.config", "node-ticket");
+        assertThat(settings.clients(settings.workerProperties(), Optional.empty())
+                        .connection())
+                .containsEntry("sasl.jaas.config", "node-ticket");
     }
 
     @Test

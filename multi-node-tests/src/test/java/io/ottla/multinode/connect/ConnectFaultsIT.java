@@ -109,6 +109,35 @@ class ConnectFaultsIT {
     }
 
     @Test
+    void aNewerVersionBesideThePluginIsTakenOnlyByARestartOnRequest() throws IOException {
+        ScriptedConnector sink = start("kept", true);
+        api.awaitHealthy("kept");
+        String first = api.task("kept").path("version").asText();
+        Path plugins = Plugins.of(NODE.process());
+        Path newer = Files.copy(plugins.resolve("scripted.jar"), plugins.resolve("scripted-2.0.jar"));
+        try {
+            assertThat(api.get("/connector-plugins").body().findValuesAsText("version"))
+                    .contains("2.0");
+
+            Workers.kill9(NODE.process());
+            await().until(() -> sink.lines("started").size() == 2);
+            api.awaitHealthy("kept");
+            sink.set("always-put-runtime");
+            sink.feed(10);
+            await().until(() -> sink.lines("started").size() > 3);
+            sink.clear("always-put-runtime");
+            api.awaitHealthy("kept");
+            assertThat(api.status("kept").findValuesAsText("version")).containsExactly(first, first);
+
+            api.expect(202, "POST", "/connectors/kept/restart?includeTasks=true", Map.of());
+            await().untilAsserted(() ->
+                    assertThat(api.status("kept").findValuesAsText("version")).containsExactly("2.0", "2.0"));
+        } finally {
+            Files.delete(newer);
+        }
+    }
+
+    @Test
     void lostConnectionsEndNoRestarts() throws IOException {
         ScriptedConnector source = connector("reset", false);
         source.set("snapshot-connection");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
+import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,12 +22,13 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What installations bring along from Kafka: a login class in its {@code libs} folder, and MirrorMaker's connectors as a plugin. */
+/** What installations bring along from Kafka: a login class in its {@code libs} folder, a config provider, and MirrorMaker's connectors. */
 @Tag("long")
 @Tag("part:connect")
 class KafkasJarsIT {
@@ -40,11 +42,71 @@ class KafkasJarsIT {
             .with("sasl.enabled.mechanisms", "PLAIN")
             .with("listener.name.sasl_plaintext.plain.sasl.jaas.config", PLAIN + " user_connect=\"from-the-vault\";"));
 
+    private static String secured;
+
+    @BeforeAll
+    static void addListenerWithLogin() {
+        secured = FreePorts.addresses(1).get(0);
+        OttlaProcess cluster = CLUSTER.process();
+        cluster.restartWith(cluster.settings()
+                .with("listeners", "PLAINTEXT://" + CLUSTER.bootstrap() + ",SASL_PLAINTEXT://" + secured));
+    }
+
+    @Test
+    void theNodeLogsInWithAPasswordFromAProviderThatIsAPlugin(@TempDir Path dir) throws IOException {
+        OttlaProcess node = NODE.process();
+        Path vault = Files.writeString(dir.resolve("vault.properties"), "");
+        String reference = "${vault:" + vault + ":password}";
+        Path worker = Files.write(
+                dir.resolve("worker.properties"),
+                List.of(
+                        "bootstrap.servers=" + secured,
+                        "group.id=with-vault",
+                        "offset.storage.partitions=1",
+                        "status.storage.partitions=1",
+                        "config.providers=vault",
+                        "config.providers.vault.class=com.example.Vault",
+                        "security.protocol=SASL_PLAINTEXT",
+                        "sasl.mechanism=PLAIN",
+                        "sasl.jaas.config=" + PLAIN + " username=\"connect\" password=\"" + reference + "\";"));
+        node.restartWith(node.settings().with("ottla.connect.config", worker.toString()));
+
+        awaitProblem("cannot resolve " + reference + " in sasl.jaas.config", "no plugin is named com.example.Vault");
+        Plugins.buildJar(
+                "Vault.java",
+                connectJars(),
+                dir.resolve("classes"),
+                Plugins.of(node).resolve("vault.jar"));
+        awaitProblem("has no value for " + reference);
+        Files.writeString(vault, "password=from-the-vault");
+
+        ConnectClient api = new ConnectClient(node.addresses().http());
+        await().untilAsserted(() -> assertThat(api.get("/connectors").status()).isEqualTo(200));
+        try (Admin admin = JavaClients.admin(CLUSTER.bootstrap())) {
+            assertThat(api.get("/").body().path("kafka_cluster_id").asText())
+                    .isEqualTo(JavaClients.get(admin.describeCluster().clusterId()));
+        }
+        assertThat(node.log()).doesNotContain("from-the-vault", "Invalid username or password");
+    }
+
+    private static void awaitProblem(String... words) {
+        await().untilAsserted(() -> assertThat(Ottla.run("cluster", "health", "--url", NODE.httpUrl())
+                        .run()
+                        .out())
+                .contains(words));
+    }
+
+    private static String connectJars() {
+        return Plugins.files("kafka-connect", ".jar").stream()
+                .map(Path::toString)
+                .collect(Collectors.joining(":"));
+    }
+
     @Test
     void mirrorMakersConnectorsCopyRecordsAndOffsetsIntoAClusterThatNeedsAForeignLogin(@TempDir Path dir)
             throws IOException {
         OttlaProcess node = NODE.process();
-        String secured = FreePorts.addresses(1).get(0);
+
         install(node, dir);
         List<String> worker = new ArrayList<>(
                 List.of("bootstrap.servers=" + secured, "offset.storage.partitions=1", "status.storage.partitions=1"));
@@ -55,9 +117,7 @@ class KafkasJarsIT {
             worker.add(client + "sasl.client.callback.handler.class=com.example.CompanyLogin");
         }
         String plain = CLUSTER.bootstrap();
-        OttlaProcess cluster = CLUSTER.process();
-        cluster.restartWith(
-                cluster.settings().with("listeners", "PLAINTEXT://" + plain + ",SASL_PLAINTEXT://" + secured));
+
         node.restartWith(node.settings()
                 .with(
                         "ottla.connect.config",
@@ -107,7 +167,7 @@ class KafkasJarsIT {
         }
         Plugins.buildJar(
                 "CompanyLogin.java",
-                jars.stream().map(Path::toString).collect(Collectors.joining(":")),
+                connectJars(),
                 dir.resolve("classes"),
                 Files.createDirectory(node.data().resolve("libs")).resolve("login.jar"));
     }
