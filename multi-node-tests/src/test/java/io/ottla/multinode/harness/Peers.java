@@ -30,7 +30,14 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
 
     /** Starts a program of ours ({@code peers/*.java}), compiled against and run with a peer's jars. */
     public PeerProcess startSource(Path dir, String peer, String source, String... arguments) {
-        return start(dir, peer, Build.peerSources().resolve(source).toString(), arguments);
+        return startSource(dir, peer, List.of(), source, arguments);
+    }
+
+    /** The same with options for its JVM. */
+    public PeerProcess startSource(Path dir, String peer, List<String> options, String source, String... arguments) {
+        List<String> words = new ArrayList<>(Clients.javaWords(peer));
+        words.addAll(options);
+        return launch(dir, words, Build.peerSources().resolve(source).toString(), arguments);
     }
 
     /** Starts a program like {@link #startSource}, with Ottla's jar in place of the kafka-streams jar. */
