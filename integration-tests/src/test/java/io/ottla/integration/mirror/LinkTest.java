@@ -7,6 +7,7 @@ import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ottla.server.cli.Ran;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -96,6 +97,71 @@ class LinkTest {
         EAST.link("promote", WEST);
         EAST.act("promote", "truncate-and-restore");
         EAST.awaitRecords("promote", "0:a", "1:b", "3:c");
+    }
+
+    @Test
+    void aPromoteThatIsCancelledByItsTimeoutChangesNoTopic() {
+        EAST.create("window-quiet", "a");
+        WEST.mirror("window", EAST);
+        try (var open = EAST.begin("window", "aborted")) {
+            Ran ran = onWest("promote window --all --cancel-on-timeout --wait 4");
+
+            assertThat(ran.output()).contains("not done for 2 of 2", "the promote is cancelled");
+            assertThat(ran.exitCode()).isOne();
+            soon(() -> EAST.write("window", "b"));
+            soon(() -> EAST.write("window-quiet", "b"));
+            open.abortTransaction();
+        }
+        WEST.awaitRecords("window", "0:a", "2:b");
+        WEST.awaitRecords("window-quiet", "0:a", "1:b");
+        WEST.awaitStatus("window", "/state", "MIRRORING");
+        WEST.awaitRounds("window", EAST);
+
+        Ran misspelt = onWest("promote window --topic window,window-quite --cancel-on-timeout");
+        assertThat(misspelt.output()).contains("not done for 2 of 2", "together with window-quite");
+        assertThat(onWest("promote window --all --cancel-on-timeout").output())
+                .contains("window: writable", "window-quiet: writable")
+                .doesNotContain("not done");
+    }
+
+    @Test
+    void theLinkCancelsAPromoteWhoseCommandHasGone() {
+        WEST.mirror("orphan", EAST);
+        try (var open = EAST.begin("orphan", "aborted")) {
+            assertThat(WEST.send(
+                                    "POST",
+                                    LINKS + "/orphan/mirrors:promote?cancel_after_ms=soon",
+                                    Map.of("mirror_topic_name_pattern", ".*"))
+                            .body())
+                    .contains("cancel_after_ms must be");
+            json(WEST.send(
+                    "POST",
+                    LINKS + "/orphan/mirrors:promote?cancel_after_ms=2000",
+                    Map.of("mirror_topic_name_pattern", ".*")));
+
+            WEST.awaitStatus("orphan", "/state", "MIRRORING");
+            soon(() -> EAST.write("orphan", "b"));
+            open.abortTransaction();
+        }
+        WEST.awaitRecords("orphan", "0:a", "2:b");
+        WEST.awaitRounds("orphan", EAST);
+    }
+
+    /** The way back begins with such a link, and the link goes on trying. */
+    @Test
+    void creatingALinkSucceedsAlthoughItsOnlyTopicIsNotDone() {
+        EAST.create("both", "a");
+        WEST.create("both", "b");
+
+        Ran ran = onWest("create both --topics both --set schemas.sync.enable=false --source "
+                + EAST.cluster.bootstrapServers());
+
+        assertThat(ran.output()).contains("created link both", "both: not done");
+        assertThat(ran.exitCode()).isZero();
+    }
+
+    private static Ran onWest(String command) {
+        return Ran.command("mirror link " + command + " --url " + WEST.cluster.httpUrl(), "");
     }
 
     @Test

@@ -198,6 +198,52 @@ class SecuredMirrorTest {
     }
 
     @Test
+    void aLinkNamesTheTopicsThatTheSourceHidesFromIt() {
+        var all = new AccessControlEntry("User:carol", "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        var describe = new AccessControlEntry("User:carol", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW);
+        AclBinding late = acl(ResourceType.TOPIC, "partly-hidden", all);
+        List<AclBinding> rights =
+                List.of(acl(ResourceType.TOPIC, "partly", all), acl(ResourceType.CLUSTER, "kafka-cluster", describe));
+        east.create("partly", "a");
+        east.create("partly-hidden", "a");
+        east.create("not-selected", "a");
+        result(east.admin.createAcls(rights).all());
+        Map<String, String> link = new HashMap<>(login("PLAIN", PlainLoginModule.class, "carol", "secret"));
+        link.putAll(Map.of("acl.sync.enable", "false", "consumer.offset.sync.enable", "false"));
+        try {
+            soon(() -> assertThat(west.tryLink("partly", east, "&validate_only=true", link)
+                            .body())
+                    .contains("mirroring"));
+            json(west.tryLink("partly", east, "", link));
+            west.awaitStatus("partly", "/state", "MIRRORING");
+
+            west.awaitLink("partly", "/warnings/hidden topics", "may not describe partly-hidden at");
+            String promote = LINKS + "/partly/mirrors:promote?validate_only=true";
+            Map<String, String> allTopics = Map.of("mirror_topic_name_pattern", ".*");
+            assertThat(json(west.send("POST", promote, allTopics))
+                            .at("/data/0/warning")
+                            .asText())
+                    .contains("partly-hidden");
+            assertThat(json(west.send("POST", promote + "&cancel_after_ms=60000", allTopics))
+                            .findValues("error_code"))
+                    .hasSize(2)
+                    .allMatch(code -> code.isNumber());
+
+            result(east.admin.createAcls(List.of(late)).all());
+            west.awaitRecords("partly-hidden", "0:a");
+            soon(() -> assertThat(west.get(LINKS + "/partly").path("warnings")).isEmpty());
+        } finally {
+            west.deleteLinks();
+            result(east.admin
+                    .deleteAcls(List.of(
+                            late.toFilter(),
+                            rights.get(0).toFilter(),
+                            rights.get(1).toFilter()))
+                    .all());
+        }
+    }
+
+    @Test
     void aLinkThatMaySeeNoGroupSaysSo() {
         var read = new AccessControlEntry("User:carol", "*", AclOperation.READ, AclPermissionType.ALLOW);
         var settings =

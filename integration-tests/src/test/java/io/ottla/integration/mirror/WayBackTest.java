@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.admin.group.GroupPositions;
 import io.ottla.integration.SmallClusters;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +111,14 @@ class WayBackTest {
         WEST.commit("further", 2);
 
         WEST.awaitLink("further", "/warnings/groups ahead", "further are higher here");
+
+        try (var moved = WEST.clients.consumer("test", Map.of("group.id", "further"))) {
+            moved.subscribe(List.of("further"));
+            soon(() -> {
+                moved.poll(Duration.ofMillis(50));
+                assertThat(WEST.get(LINKS + "/further").path("warnings")).isEmpty();
+            });
+        }
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class LinkSync {
     private final GroupSync groups;
     private final Promotion promotion;
     private final AclSync acls = new AclSync();
+    private final HiddenTopics hidden = new HiddenTopics();
     private final LinkStalls stalls;
     private final PromotedTopics promoted;
     private final Map<String, String> warnings = new TreeMap<>();
@@ -75,6 +76,7 @@ public final class LinkSync {
     }
 
     private Map<String, String> sync(Link link, Map<String, MirrorTopic> mirrors, Supplier<LinkAdmin> connect) {
+        promotion.cancelOverdue(link, System.currentTimeMillis());
         promotion.forgetFinished(link, mirrors);
         Set<String> failedOver = noteFailovers(link, mirrors.values());
         boolean nothingLinked = mirrors.values().stream().noneMatch(MirrorTopic::isLinked);
@@ -154,11 +156,18 @@ public final class LinkSync {
             warnings.put(
                     "not mirrored",
                     GroupSync.named(unmirrored)
-                            + " left the link; 'reverse' mirrors a topic again, and 'resume --all' a deleted one");
+                            + " left the link; 'resume --all' mirrors a deleted topic again, and 'reverse' one that has gone back to an Ottla source");
         }
         topics.untiered().forEach((topic, reason) -> warnings.put(TOPIC + topic, reason));
         topics.skipped().ifPresent(text -> warnings.put("topics", text));
-        acls.warning().filter(text -> link.settings().syncsAcls()).ifPresent(text -> warnings.put("acls", text));
+        if (link.settings().syncsAcls()) {
+            warnings.putAll(acls.warnings());
+        }
+        attempt(
+                HiddenTopics.SUBJECT,
+                problems,
+                () -> hidden.warning(link, source, System.nanoTime())
+                        .ifPresent(text -> warnings.put(HiddenTopics.SUBJECT, text)));
         warnings.putAll(offsetWarnings.endRound(all.stream()
                 .filter(mirror -> mirror.isLinked() && link.settings().syncsGroups())
                 .map(MirrorTopic::name)
@@ -171,6 +180,7 @@ public final class LinkSync {
                 .advance(
                         link,
                         source,
+                        all,
                         active,
                         (ready, last) -> copyAclsAndGroups(
                                 link, source, all, ready, last ? GroupSync.Occasion.LAST : GroupSync.Occasion.MOVE))

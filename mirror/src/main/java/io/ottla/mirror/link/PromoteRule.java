@@ -45,6 +45,23 @@ final class PromoteRule {
         seen.keySet().retainAll(partitions);
     }
 
+    /** What each of the ready topics waits for, if another with its deadline is not ready. {@code deadlines} is by topic. */
+    static Map<String, String> heldByOthers(Map<String, String> deadlines, Set<String> ready) {
+        Map<String, String> late = new HashMap<>();
+        deadlines.forEach((topic, deadline) -> {
+            if (!ready.contains(topic)) {
+                late.putIfAbsent(deadline, topic);
+            }
+        });
+        Map<String, String> held = new HashMap<>();
+        deadlines.forEach((topic, deadline) -> {
+            if (ready.contains(topic) && late.containsKey(deadline)) {
+                held.put(topic, late.get(deadline) + ", with which it is promoted");
+            }
+        });
+        return held;
+    }
+
     /** Whether a mirror is so close to its source that a freeze will be short. An unknown end is -1. */
     static boolean mayFreeze(long sourceEnd, long copyEnd) {
         return sourceEnd >= 0 && copyEnd >= 0 && sourceEnd - copyEnd <= MAX_LAG_AT_FREEZE;

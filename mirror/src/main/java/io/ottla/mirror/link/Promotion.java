@@ -59,14 +59,34 @@ public final class Promotion {
                 .forEach(finished::remove);
         Notes.PROMOTE.remove(target, link.name(), finished);
         Set<String> requested = topics(link, REQUESTED);
-        Notes.SKIP_GROUPS.forget(
-                target,
-                link,
-                topic -> !mirrors.containsKey(topic) || !mirrors.get(topic).isLinked());
+        for (Notes notes : List.of(Notes.SKIP_GROUPS, Notes.DEADLINE)) {
+            notes.forget(
+                    target,
+                    link,
+                    topic -> !mirrors.containsKey(topic) || !mirrors.get(topic).isLinked());
+        }
         Notes.SOURCE_FROZEN.forget(
                 target,
                 link,
                 topic -> !mirrors.containsKey(topic) || (mirrors.get(topic).isLinked() && !requested.contains(topic)));
+    }
+
+    /** Cancels those of the topics' promotes that are pending. The keeper then makes their sources writable again. */
+    public static void cancel(LinkAdmin target, Link link, Set<String> topics) {
+        Set<String> promoting = topics(link, REQUESTED);
+        promoting.retainAll(topics);
+        Notes.PROMOTE.put(target, link.name(), promoting, topic -> CANCELLED);
+        Notes.SWAP.forget(target, link, promoting::contains);
+        Notes.SEARCH_ENDED.forget(target, link, entry -> !promoting.isEmpty());
+        // These go last, because until then they hold up the topics that are not cancelled yet.
+        Notes.DEADLINE.forget(target, link, topics::contains);
+    }
+
+    /** A promote with a deadline ends even if its command has gone. */
+    void cancelOverdue(Link link, long nowMs) {
+        Map<String, String> overdue = Notes.DEADLINE.read(link);
+        overdue.values().removeIf(deadline -> deadline.matches("\\d{1,18}") && Long.parseLong(deadline) > nowMs);
+        cancel(target, link, overdue.keySet());
     }
 
     /** Makes the source topics writable again whose promotes were cancelled, or whose mirrors were deleted. */
@@ -87,8 +107,9 @@ public final class Promotion {
         Notes.PROMOTE.remove(target, link.name(), cancelled);
     }
 
-    /** Takes the promotes as far as possible, and returns what each mirror still waits for. */
-    Map<String, String> advance(Link link, LinkAdmin source, List<MirrorTopic> mirrors, Sync sync) {
+    /** Takes the promotes of {@code mirrors} as far as possible, and returns what each still waits for. */
+    Map<String, String> advance(
+            Link link, LinkAdmin source, Collection<MirrorTopic> all, List<MirrorTopic> mirrors, Sync sync) {
         rule.retain(Set.copyOf(MirrorTopic.partitionsOf(mirrors)));
         List<Function<List<MirrorTopic>, Map<String, String>>> steps = List.of(
                 // The source is frozen only if the rest is likely to succeed soon.
@@ -101,7 +122,14 @@ public final class Promotion {
                 topics -> failOver(link, topics));
         Map<String, String> waiting = new TreeMap<>();
         List<MirrorTopic> ready = new ArrayList<>(mirrors);
+        Map<String, String> deadlines = Notes.DEADLINE.read(link);
+        deadlines
+                .keySet()
+                .retainAll(Set.copyOf(MirrorTopic.namesOf(
+                        all.stream().filter(MirrorTopic::isLinked).toList())));
         for (var step : steps) {
+            waiting.putAll(PromoteRule.heldByOthers(deadlines, Set.copyOf(MirrorTopic.namesOf(ready))));
+            ready.removeIf(mirror -> waiting.containsKey(mirror.name()));
             if (!ready.isEmpty()) {
                 waiting.putAll(step.apply(ready));
                 ready.removeIf(mirror -> waiting.containsKey(mirror.name()));

@@ -58,7 +58,7 @@ public enum Capability {
     WRITE_AHEAD_LANES(5),
     /** A restored topic stores where it came from, and a restore in place asks the controller to skip ids and epochs. */
     RESTORE_ORIGINS(5),
-    /** A link stores how far it has compared promoted topics with their sources, and its keeper can accept single gaps. */
+    /** A link stores the deadlines of promotes and how far it has compared promoted topics. Its keeper can accept single gaps. */
     LINK_WATCH(5);
 
     private final int level;

@@ -51,9 +51,19 @@ final class AclChoice {
         originals.removeIf(acl -> !settings.selectsAcl(acl, mirrored));
         this.present = present;
         leftBehind = atSource.stream()
-                .filter(acl -> !present.contains(acl) && settings.leavesBehind(acl, mirrored))
-                .filter(acl -> !LinkSettings.covers(acl.pattern(), failedOver))
+                .filter(acl -> !present.contains(acl))
+                .filter(acl -> LinkSettings.covers(acl.pattern(), failedOver)
+                        ? isSparedGrant(acl)
+                        : settings.leavesBehind(acl, mirrored))
                 .toList();
+    }
+
+    /** Whether mirrors lack this grant, because it would also open a topic that has failed over. */
+    private boolean isSparedGrant(AclBinding acl) {
+        return acl.entry().permissionType() == AclPermissionType.ALLOW
+                && originals.contains(acl)
+                && !scope.narrows(acl.pattern())
+                && LinkSettings.covers(acl.pattern(), mirrored);
     }
 
     /**
@@ -120,6 +130,12 @@ final class AclChoice {
                 : plan;
     }
 
+    /** Whether the schemas are mirrored, and no ACL here names a subject. */
+    boolean lacksSubjectAcls() {
+        return mirrored.contains(LinkSettings.SCHEMAS)
+                && present.stream().map(AclBinding::pattern).noneMatch(LinkSettings::isSubject);
+    }
+
     /** Why the copies reach further than the mirrors, or less far than the clients may need. */
     Optional<String> warning() {
         return Stream.of(warning(settings.aclScope(), originals), aboutLeftBehind())
@@ -140,7 +156,10 @@ final class AclChoice {
                 .map(AclChoice::words)
                 .collect(Collectors.joining(", "));
         return Optional.of("ACLs of the source that are not copied: " + leftBehind.size() + ", such as " + named
-                + ": add their types to acl.resource.types, or create them here");
+                + ": create them here"
+                + (leftBehind.stream().allMatch(acl -> acl.pattern().resourceType() == ResourceType.TOPIC)
+                        ? ""
+                        : ", or add their types to acl.resource.types"));
     }
 
     private static String words(AclBinding acl) {

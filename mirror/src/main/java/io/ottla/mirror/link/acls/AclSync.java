@@ -20,7 +20,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
@@ -31,26 +30,37 @@ import org.slf4j.LoggerFactory;
 public final class AclSync {
     private static final Logger LOG = LoggerFactory.getLogger(AclSync.class);
 
-    private boolean toldNoAuthorizer;
-    private boolean sourceHasLinks = true;
-    private Optional<String> warning = Optional.empty();
+    private static final String CLOSED_REGISTRY =
+            "no ACL grants a right on a subject, so this cluster's registry will refuse the clients:"
+                    + " give them a login for it, and rights on the topic 'subject:*' or on single subjects";
 
-    /** Why the copies of the last round reach further than the mirrors, or less far than the clients may need. */
-    public Optional<String> warning() {
-        return warning;
+    private boolean toldNoAuthorizer;
+    private final Map<String, String> warnings = new HashMap<>();
+
+    /** By subject, why the copies of the last round reach further than the mirrors, or less far than the clients may need. */
+    public Map<String, String> warnings() {
+        return warnings;
     }
 
     public void sync(Link link, LinkAdmin source, LinkAdmin target, Collection<MirrorTopic> mirrors) {
         acls(link, target, "this cluster").ifPresent(present -> {
             // A note exists before its ACL and after it, so one of the two readings has it.
-            Map<String, String> origins = origins(source);
+            boolean fromOttla = source.isOttla();
+            Map<String, String> origins = origins(source, fromOttla);
             acls(link, source, "the source").ifPresent(atSource -> {
-                origins.putAll(origins(source));
+                origins.putAll(origins(source, fromOttla));
                 Set<AclBinding> originals =
                         AclChoice.withoutReturns(link, atSource, origins, target.clusterId(), present);
                 AclChoice choice = new AclChoice(link, mirrors, originals, present);
                 AclPlan plan = choice.plan(choice.needsGroups() ? groups(link, source, target, choice) : Set.of());
-                warning = choice.warning();
+                warnings.clear();
+                choice.warning().ifPresent(text -> warnings.put("acls", text));
+                // The registry beside Apache Kafka keeps its users' rights elsewhere.
+                if (!fromOttla
+                        && choice.lacksSubjectAcls()
+                        && !Boolean.parseBoolean(target.brokerSettings().get("allow.everyone.if.no.acl.found"))) {
+                    warnings.put("registry", CLOSED_REGISTRY);
+                }
                 apply(link, target, plan, origins);
                 if (plan.obstacle().isPresent()) {
                     throw new KafkaException(plan.obstacle().get());
@@ -84,7 +94,7 @@ public final class AclSync {
     }
 
     /** For each ACL that a link of the source created there, the cluster that it comes from. */
-    private Map<String, String> origins(LinkAdmin source) {
+    private static Map<String, String> origins(LinkAdmin source, boolean sourceHasLinks) {
         Map<String, String> origins = new HashMap<>();
         try {
             for (String name : sourceHasLinks ? source.links().keySet() : Set.<String>of()) {
@@ -97,8 +107,6 @@ public final class AclSync {
             if (!LinkAdmin.isUnsupported(e)) {
                 throw e;
             }
-            // Apache Kafka logs each such request.
-            sourceHasLinks = !(e instanceof InvalidTopicException);
         }
         return origins;
     }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -32,6 +33,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclOperation;
@@ -49,6 +51,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  * {@code /links/NAME} and {@code /mirrors/TOPIC}.
  */
 public record LinkAdmin(Admin admin) {
+    private static final String FORMAT_FEATURE = "ottla.version";
     private static final int TOPICS_PER_CALL = 200;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration STATE_TIMEOUT = Duration.ofSeconds(30);
@@ -129,6 +132,10 @@ public record LinkAdmin(Admin admin) {
 
     /** The topics that this cluster now mirrors from another; none if it is not Ottla or does not tell. */
     public Set<String> mirroredFrom(String clusterId) {
+        if (!isOttla()) {
+            return Set.of();
+        }
+
         try {
             return links().entrySet().stream()
                     .filter(link -> link.getValue().equals(clusterId))
@@ -146,6 +153,10 @@ public record LinkAdmin(Admin admin) {
 
     /** Those of the topics that this cluster has copied from the other one, now or earlier; none if it is not Ottla or does not tell. */
     public Map<String, MirrorTopic> copiesOf(LinkAdmin other, Collection<String> topics) {
+        if (topics.isEmpty() || !isOttla()) {
+            return Map.of();
+        }
+
         try {
             Map<String, MirrorTopic> copies = mirrors(topics);
             copies.values().removeIf(copy -> !copy.values().containsKey(MirrorTopic.SOURCE_TOPIC_ID));
@@ -163,11 +174,18 @@ public record LinkAdmin(Admin admin) {
         }
     }
 
+    /** Apache Kafka logs each request about links as an error, or as a denied access. */
+    public boolean isOttla() {
+        return result(admin.describeFeatures().featureMetadata())
+                .supportedFeatures()
+                .containsKey(FORMAT_FEATURE);
+    }
+
     /** Whether this Ottla cluster has the format level for something. */
     public boolean allows(Capability capability) {
         FinalizedVersionRange level = result(admin.describeFeatures().featureMetadata())
                 .finalizedFeatures()
-                .get("ottla.version");
+                .get(FORMAT_FEATURE);
         return level != null && capability.isAllowedAt(level.maxVersionLevel());
     }
 
@@ -184,6 +202,13 @@ public record LinkAdmin(Admin admin) {
 
     /** Whether a broker's settings name a store for tiered topics. A caller who may not read them sees none. */
     public boolean hasStore() {
+        Map<String, String> broker = brokerSettings();
+        return Boolean.parseBoolean(broker.get("remote.log.storage.system.enable"))
+                && !broker.getOrDefault("ottla.tier.url", "").isBlank();
+    }
+
+    /** The settings of some broker; none if the caller may not read them. */
+    public Map<String, String> brokerSettings() {
         String id = result(admin.describeCluster().nodes()).iterator().next().idString();
         return Answers.of(admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.BROKER, id)))
                         .values())
@@ -191,8 +216,8 @@ public record LinkAdmin(Admin admin) {
                 .values()
                 .stream()
                 .map(LinkAdmin::visible)
-                .anyMatch(broker -> Boolean.parseBoolean(broker.get("remote.log.storage.system.enable"))
-                        && !broker.getOrDefault("ottla.tier.url", "").isBlank());
+                .findAny()
+                .orElse(Map.of());
     }
 
     public String clusterId() {
@@ -214,6 +239,22 @@ public record LinkAdmin(Admin admin) {
     public Set<String> topicNames() {
         return result(
                 admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+    }
+
+    /** The selected topics that exist and that the caller may not describe. Only DESCRIBE on the cluster shows them, in the brokers' folders. */
+    public Set<String> hiddenTopics(Predicate<String> selected) {
+        List<Integer> brokers =
+                result(admin.describeCluster().nodes()).stream().map(Node::id).toList();
+        Set<String> stored = Answers.of(admin.describeLogDirs(brokers).descriptions()).values().values().stream()
+                .flatMap(folders -> folders.values().stream())
+                .flatMap(folder -> folder.replicaInfos().keySet().stream())
+                .map(TopicPartition::topic)
+                .filter(selected)
+                .collect(Collectors.toSet());
+        stored.removeAll(topicNames());
+        Map<String, KafkaException> refusals = topics(stored).failures();
+        refusals.values().removeIf(refusal -> !(refusal instanceof AuthorizationException));
+        return refusals.keySet();
     }
 
     public Answers<String, TopicDescription> topics(Collection<String> names) {

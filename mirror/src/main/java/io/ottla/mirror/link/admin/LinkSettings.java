@@ -173,7 +173,7 @@ public final class LinkSettings {
         return groups.test(group);
     }
 
-    /** Topic ACLs must apply to one of the link's topics, and literal group ACLs to a selected group. */
+    /** Topic ACLs must apply to one of the link's topics unless it takes all, and literal group ACLs to a selected group. */
     public boolean selectsAcl(AclBinding acl, Set<String> linkTopics) {
         ResourcePattern resource = acl.pattern();
         if (!selectsPrincipalOf(acl) || !selectsTypeOf(acl)) {
@@ -182,7 +182,7 @@ public final class LinkSettings {
         boolean prefixed = resource.patternType() == PatternType.PREFIXED;
         return resource.name().equals(ResourcePattern.WILDCARD_RESOURCE)
                 || switch (resource.resourceType()) {
-                    case TOPIC -> covers(resource, linkTopics);
+                    case TOPIC -> covers(resource, linkTopics) || (takesAllAcls() && selectsTopic(resource.name()));
                     case GROUP -> prefixed || selectsGroup(resource.name());
                     default -> true;
                 };
@@ -195,6 +195,12 @@ public final class LinkSettings {
         return selectsPrincipalOf(acl)
                 && !selectsAcl(acl, linkTopics)
                 && (ofTopic ? selectsTopic(resource.name()) || covers(resource, linkTopics) : !selectsTypeOf(acl));
+    }
+
+    /** The source's administrators then have every right here, so ACLs for topics that do not exist yet give them no more. */
+    private boolean takesAllAcls() {
+        return values.getString(ACL_SCOPE).equals("all")
+                && values.getList("acl.resource.types").contains(ResourceType.CLUSTER.name());
     }
 
     private boolean selectsPrincipalOf(AclBinding acl) {
@@ -219,7 +225,7 @@ public final class LinkSettings {
                 : resource.name().equals(ResourcePattern.WILDCARD_RESOURCE) || topics.contains(resource.name());
     }
 
-    static boolean isSubject(ResourcePattern resource) {
+    public static boolean isSubject(ResourcePattern resource) {
         return resource.resourceType() == ResourceType.TOPIC && resource.name().startsWith(SUBJECT_ACL_PREFIX);
     }
 

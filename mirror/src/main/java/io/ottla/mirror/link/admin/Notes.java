@@ -25,6 +25,8 @@ public enum Notes {
     ACL,
     /** The topics whose promote does not wait for groups that have members here. */
     SKIP_GROUPS,
+    /** By topic: when its promote is cancelled. Topics with the same time become writable together. Level 5. */
+    DEADLINE,
     /** By topic: what its source becomes after the promote; see {@code Swap}. */
     SWAP,
     /** By promoted topic: whether its source was made read-only. */

@@ -6,6 +6,7 @@ import io.ottla.mirror.link.admin.Link;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,15 @@ record LinkRequest(Call call, JsonNode body, LinkCommands commands, ClusterClien
 
     boolean isSet(String name) {
         return flag(call, name, false);
+    }
+
+    Optional<Duration> millis(String name) {
+        return call.query(name).map(value -> {
+            if (!value.matches("\\d{1,15}")) {
+                throw HttpError.of(400, "The query parameter " + name + " must be a number of milliseconds");
+            }
+            return Duration.ofMillis(Long.parseLong(value));
+        });
     }
 
     String linkName() {

@@ -1,5 +1,7 @@
 package io.ottla.mirror.link.commands;
 
+import io.ottla.limits.Capability;
+import io.ottla.mirror.link.HiddenTopics;
 import io.ottla.mirror.link.LinkPart;
 import io.ottla.mirror.link.Promotion;
 import io.ottla.mirror.link.SourceCluster;
@@ -95,12 +97,11 @@ final class MirrorCommands {
 
     /** Cancels a pending promote first, so that no topic fails over after its resume has succeeded. */
     List<TopicResult> resume(boolean acceptLoss) {
-        Set<String> promoting = Promotion.topics(link, Promotion.REQUESTED);
-        promoting.retainAll(mirrors.keySet());
-        note(promoting, Promotion.CANCELLED);
-        forget(Notes.SWAP, promoting::contains);
-        forget(Notes.SEARCH_ENDED, entry -> all || !promoting.isEmpty());
+        if (!links.dryRun()) {
+            Promotion.cancel(target, link, mirrors.keySet());
+        }
         if (all) {
+            forget(Notes.SEARCH_ENDED, entry -> true);
             Set<String> existing = target.topicNames();
             forget(Notes.FAILED_OVER, topic -> !existing.contains(topic));
         }
@@ -136,14 +137,17 @@ final class MirrorCommands {
                 refuse(mirror.name(), "it is no mirror: run truncate-and-restore in the other cluster");
             }
         }
-        return promote(skipGroups, false, Optional.of(then));
+        return promote(skipGroups, false, Optional.empty(), Optional.of(then));
     }
 
-    /** Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here. */
-    List<TopicResult> promote(boolean skipGroups, boolean acceptLoss) {
+    /**
+     * Asks the keeper to promote the topics. With {@code skipGroups} it does not wait for groups that have members here.
+     * With a {@code limit} it promotes all of them within that time, or none.
+     */
+    List<TopicResult> promote(boolean skipGroups, boolean acceptLoss, Optional<Duration> limit) {
         links.checkMayAlter(link);
         reviewFormer(acceptLoss);
-        return promote(skipGroups, acceptLoss, Optional.empty());
+        return promote(skipGroups, acceptLoss, limit, Optional.empty());
     }
 
     /** Answers for the writable topics whose source has more. A pattern names no others. */
@@ -180,7 +184,8 @@ final class MirrorCommands {
         }
     }
 
-    private List<TopicResult> promote(boolean skipGroups, boolean acceptLoss, Optional<Swap.Then> swap) {
+    private List<TopicResult> promote(
+            boolean skipGroups, boolean acceptLoss, Optional<Duration> limit, Optional<Swap.Then> swap) {
         Set<String> cancelled = Promotion.topics(link, Promotion.CANCELLED);
         for (MirrorStatus status : links.status(link, mirrors.keySet(), LinkPart.timeout(links.node()))) {
             String name = status.topic().name();
@@ -195,20 +200,31 @@ final class MirrorCommands {
         }
         // A source that does not answer must not hide why every topic is refused.
         if (!mirrors.isEmpty() || results.values().stream().noneMatch(TopicResult::refused)) {
-            refuseUnmirrored(LinkPart.timeout(links.node()), acceptLoss);
+            refuseUnmirrored(LinkPart.timeout(links.node()), acceptLoss, limit.isPresent());
+        }
+        if (limit.isPresent()) {
+            refuseAllIfAny();
         }
         endSearch();
+        put(
+                Notes.DEADLINE,
+                limit.filter(time -> target.allows(Capability.LINK_WATCH))
+                        .map(time -> String.valueOf(System.currentTimeMillis() + time.toMillis())));
         put(Notes.SKIP_GROUPS, skipGroups ? Optional.of("") : Optional.empty());
         // A promote of a topic that is being swapped only changes what it waits for.
         swap.ifPresent(then -> put(Notes.SWAP, Optional.of(then.name())));
-        note(mirrors.keySet(), Promotion.REQUESTED);
+        put(Notes.PROMOTE, Optional.of(Promotion.REQUESTED));
         boolean othersStay = mirrors.containsKey(LinkSettings.SCHEMAS)
                 && target.mirrors(known).values().stream()
                         .anyMatch(topic -> topic.isLinked() && !mirrors.containsKey(topic.name()));
         Map<String, String> problems = Notes.PROBLEM.read(link);
         Map<String, String> warnings = Notes.WARNING.read(link);
-        String aboutGroups = Stream.of(
-                        GroupSync.SUBJECT, OffsetWarnings.EARLY, OffsetWarnings.AHEAD, OffsetWarnings.BEHIND)
+        String concerns = Stream.of(
+                        GroupSync.SUBJECT,
+                        OffsetWarnings.EARLY,
+                        OffsetWarnings.AHEAD,
+                        OffsetWarnings.BEHIND,
+                        all ? HiddenTopics.SUBJECT : "")
                 .flatMap(subject -> Stream.ofNullable(warnings.get(subject)))
                 .collect(Collectors.joining("; "));
         for (String name : mirrors.keySet()) {
@@ -216,7 +232,7 @@ final class MirrorCommands {
                     .flatMap(subject -> Stream.ofNullable(problems.get(subject)))
                     .collect(Collectors.joining("; "));
             String message = obstacles.isEmpty() ? "promoting" : "promoting; it may have to wait: " + obstacles;
-            String warning = skipGroups ? problems.getOrDefault(GroupSync.REFUSED + name, aboutGroups) : aboutGroups;
+            String warning = skipGroups ? problems.getOrDefault(GroupSync.REFUSED + name, concerns) : concerns;
             if (othersStay && name.equals(LinkSettings.SCHEMAS)) {
                 message += "; " + TWO_REGISTRIES;
                 warning = TWO_REGISTRIES + (warning.isEmpty() ? "" : "; " + warning);
@@ -224,6 +240,14 @@ final class MirrorCommands {
             results.put(name, TopicResult.done(name, message).warning(warning));
         }
         return List.copyOf(results.values());
+    }
+
+    private void refuseAllIfAny() {
+        results.values().stream()
+                .filter(TopicResult::refused)
+                .findFirst()
+                .ifPresent(first -> List.copyOf(mirrors.keySet())
+                        .forEach(name -> refuse(name, "it is promoted only together with " + first.topic())));
     }
 
     /** It does not depend on the source. */
@@ -239,7 +263,7 @@ final class MirrorCommands {
                 name -> mirrors.containsKey(name) && mirrors.get(name).isLinked());
         act(MirrorAction.FAILOVER);
         try {
-            refuseUnmirrored(SOURCE_PATIENCE, false);
+            refuseUnmirrored(SOURCE_PATIENCE, false, false);
         } catch (KafkaException unanswered) {
             LOG.warn(
                     "link {}: the source does not list its topics, so the failover names none that lacks a mirror: {}",
@@ -267,12 +291,20 @@ final class MirrorCommands {
     }
 
     /** All topics include those that the link selects and has not begun to copy, or whose copy was deleted here. */
-    private void refuseUnmirrored(Duration timeout, boolean acceptDeleted) {
+    private void refuseUnmirrored(Duration timeout, boolean acceptDeleted, boolean withHidden) {
         if (!all || !link.findsTopics() || Notes.PROBLEM.read(link).containsKey(MirrorStatus.SOURCE)) {
             return;
         }
         try (SourceCluster cluster = links.connect(link, timeout)) {
             LinkAdmin source = cluster.checked(link.sourceId());
+            if (withHidden) {
+                source.hiddenTopics(link.settings()::selectsTopic).stream()
+                        .filter(name -> !known.contains(name))
+                        .forEach(
+                                name -> refuse(
+                                        name,
+                                        "the link may not describe it, so its records are only in the source: grant the link's rights there, or exclude it"));
+            }
             Set<String> behind = new TreeSet<>(new TopicSync(link, source, target).selected());
             known.forEach(behind::remove);
             Set<String> taken = new TreeSet<>();
@@ -324,12 +356,6 @@ final class MirrorCommands {
     private void act(MirrorAction action) {
         target.act(action, mirrors.keySet(), links.dryRun())
                 .forEach((name, refusal) -> refuse(name, Answers.reason(refusal)));
-    }
-
-    private void note(Set<String> topics, String text) {
-        if (!links.dryRun()) {
-            Notes.PROMOTE.put(target, link.name(), topics, topic -> text);
-        }
     }
 
     private void refuse(String name, String reason) {

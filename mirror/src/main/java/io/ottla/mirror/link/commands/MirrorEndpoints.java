@@ -51,8 +51,11 @@ final class MirrorEndpoints {
                                 api,
                                 "promote",
                                 request -> commands(request)
-                                        .promote(request.isSet("skip_groups"), request.isSet("accept_loss")))
-                        .asking("validate_only", "skip_groups", "accept_loss"),
+                                        .promote(
+                                                request.isSet("skip_groups"),
+                                                request.isSet("accept_loss"),
+                                                request.millis("cancel_after_ms")))
+                        .asking("validate_only", "skip_groups", "accept_loss", "cancel_after_ms"),
                 action(api, "failover", request -> commands(request).failover()),
                 action(api, "truncate-and-restore", MirrorEndpoints::reverse).asking("validate_only", "confirm"),
                 action(

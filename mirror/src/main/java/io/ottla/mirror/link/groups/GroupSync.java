@@ -18,9 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
@@ -279,9 +281,22 @@ public final class GroupSync {
                                         ? ""
                                         : "; a lease that a node has given out counts as a member until it ends")));
         commits.remember();
-        warnings.ahead(commits.ahead());
+        warnings.ahead(withoutMembers(commits.ahead()));
         warnings.behind(commits.behind());
         return commits.failures();
+    }
+
+    /** A group that has moved here is meant to get ahead of its source. */
+    private Set<String> withoutMembers(Set<String> groups) {
+        Set<String> resting = new TreeSet<>(groups);
+        if (!groups.isEmpty()) {
+            result(target.admin().listGroups().valid()).stream()
+                    .filter(group -> group.groupState()
+                            .filter(state -> state != GroupState.EMPTY)
+                            .isPresent())
+                    .forEach(group -> resting.remove(group.groupId()));
+        }
+        return resting;
     }
 
     /**

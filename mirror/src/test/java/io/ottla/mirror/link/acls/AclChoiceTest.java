@@ -25,6 +25,8 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AclChoiceTest {
     @Test
@@ -77,6 +79,59 @@ class AclChoiceTest {
                         .warning()
                         .orElse(""))
                 .doesNotContain("not copied");
+    }
+
+    @Test
+    void aLinkThatTakesTheWholeClusterCopiesTheAclsOfTopicsThatDoNotExistYet() {
+        Set<AclBinding> atSource = Set.of(acl("topic"), acl("later"), acl("excluded"));
+        Map<String, String> settings = new HashMap<>(Map.of(
+                "topics",
+                ".*",
+                "topics.exclude",
+                "excluded.*",
+                "acl.scope",
+                "all",
+                "acl.resource.types",
+                "TOPIC,CLUSTER"));
+
+        AclChoice whole = new AclChoice(new Link("east", settings, Set.of()), mirrors(1), atSource, Set.of());
+        assertThat(whole.plan(Set.of()).create()).containsExactlyInAnyOrder(acl("topic"), acl("later"));
+        assertThat(whole.warning()).isEmpty();
+
+        settings.remove("acl.resource.types");
+        AclChoice part = new AclChoice(new Link("east", settings, Set.of()), mirrors(1), atSource, Set.of());
+        assertThat(part.plan(Set.of()).create()).containsExactly(acl("topic"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"mirrors", "prefixes", "all"})
+    void aNewGrantThatCoversAMovedTopicReachesTheMirrorsOrIsNamed(String scope) {
+        Link link = new Link("east", Map.of("topics", ".*", "acl.scope", scope), Set.of());
+        var topics = List.of(
+                mirrors(1).get(0), new MirrorTopic("topic-moved", Map.of("state", MirrorState.WRITABLE.name())));
+        for (AclBinding grant :
+                List.of(acl("topic"), read(ResourceType.TOPIC, "*", "User:alice", AclPermissionType.ALLOW))) {
+            AclChoice choice = new AclChoice(link, topics, Set.of(grant), Set.of());
+
+            assertThat(choice.warning().isPresent())
+                    .as("%s is named", grant)
+                    .isEqualTo(choice.plan(Set.of()).create().isEmpty());
+            assertThat(new AclChoice(link, topics, Set.of(grant), Set.of(grant)).warning())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aMirroredRegistryIsClosedUntilAnAclNamesASubject() {
+        Link link = new Link("east", Map.of("topics", ".*", "acl.scope", "all"), Set.of());
+        var schemas = List.of(new MirrorTopic("_schemas", Map.of("state", MirrorState.MIRRORING.name())));
+
+        assertThat(new AclChoice(link, schemas, Set.of(), Set.of(acl("_schemas"))).lacksSubjectAcls())
+                .isTrue();
+        assertThat(new AclChoice(link, schemas, Set.of(), Set.of(acl("subject:"))).lacksSubjectAcls())
+                .isFalse();
+        assertThat(new AclChoice(link, mirrors(1), Set.of(), Set.of()).lacksSubjectAcls())
+                .isFalse();
     }
 
     @Test

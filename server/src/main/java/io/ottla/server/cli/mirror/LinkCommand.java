@@ -26,6 +26,9 @@ import picocli.CommandLine.Parameters;
 public final class LinkCommand extends CommandGroup {
     private static final String ACCEPT_LOSS = "Give up the records that the source has taken since a promote.";
 
+    /** The command cancels first, so that it can say what the promote waited for. The link does it if the command has gone. */
+    private static final Duration CANCEL_GRACE = Duration.ofSeconds(5);
+
     private final Console console;
 
     public LinkCommand(Console console) {
@@ -156,16 +159,20 @@ public final class LinkCommand extends CommandGroup {
                             description =
                                     "Do not wait for groups that have members here. Their offsets are not copied.")
                     boolean skipGroups,
-            @Option(
-                            names = "--cancel-on-timeout",
-                            description = "Cancel the promotes that have not ended after --wait.")
+            @Option(names = "--cancel-on-timeout", description = "Promote all topics within --wait, or none of them.")
                     boolean cancel,
             @Option(names = "--accept-loss", description = ACCEPT_LOSS) boolean acceptLoss) {
         if (cancel && seconds == 0) {
             throw new UsageError("--cancel-on-timeout needs a --wait above 0");
         }
         JsonNode results = topics.send(
-                "promote", (skipGroups ? "&skip_groups=true" : "") + (acceptLoss ? "&accept_loss=true" : ""));
+                "promote",
+                (skipGroups ? "&skip_groups=true" : "")
+                        + (acceptLoss ? "&accept_loss=true" : "")
+                        + (cancel
+                                ? "&cancel_after_ms="
+                                        + CANCEL_GRACE.plusSeconds(seconds).toMillis()
+                                : ""));
         if (!topics.link.dryRun && seconds > 0) {
             PendingPromotes pending = new PendingPromotes(topics.link, results);
             pending.await(Duration.ofSeconds(seconds));
