@@ -277,8 +277,13 @@ class RecoveryTest extends OnCluster {
         });
         write("a");
         StreamsConfig config = new StreamsConfig(settings);
-        try (Instance app =
-                new Instance(config, TopologyPlan.of(counter().build(), config), clients, Time.SYSTEM, "process")) {
+        try (Instance app = new Instance(
+                config,
+                TopologyPlan.of(counter().build(), config),
+                clients,
+                Time.SYSTEM,
+                Scheduler.THREADS,
+                "process")) {
             app.setStreamsGroup(true);
             LocalState state = new LocalState(new StateDirectory(folder, false));
             assertThat(new InternalTopics(app, state).prepare(Cluster.empty())).containsEntry(id, 1);

@@ -33,6 +33,7 @@ public final class Instance implements AutoCloseable {
     private final Settings settings;
     private final KafkaClientSupplier clients;
     private final Time time;
+    private final Scheduler scheduler;
     private final String processId;
     private final String clientId;
     private final Metrics metrics;
@@ -45,11 +46,18 @@ public final class Instance implements AutoCloseable {
     private volatile boolean halted;
 
     /** Creates the admin client and the metrics registry. */
-    public Instance(StreamsConfig config, TopologyPlan plan, KafkaClientSupplier clients, Time time, String processId) {
+    public Instance(
+            StreamsConfig config,
+            TopologyPlan plan,
+            KafkaClientSupplier clients,
+            Time time,
+            Scheduler scheduler,
+            String processId) {
         this.config = config;
         this.plan = plan;
         this.clients = clients;
         this.time = time;
+        this.scheduler = scheduler;
         this.processId = processId;
         settings = Settings.of(config, plan);
         String given = config.getString(StreamsConfig.CLIENT_ID_CONFIG);
@@ -98,6 +106,11 @@ public final class Instance implements AutoCloseable {
     /** The clock of all threads. */
     public Time time() {
         return time;
+    }
+
+    /** Runs the threads. */
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     /** Names the instance in its group. It is kept with the state, and so survives a restart. */

@@ -1,6 +1,7 @@
 package org.apache.kafka.streams;
 
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Scheduler;
 import io.ottla.streams.runtime.earlier.SparedSettings;
 import io.ottla.streams.runtime.query.HostDirectory;
 import io.ottla.streams.runtime.query.HostedInstance;
@@ -144,7 +145,7 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     private KafkaStreams(Topology topology, StreamsConfig config, KafkaClientSupplier clients, Time time) {
-        supervisor = Supervisor.create(topology, config, clients, time, (next, old) -> {
+        supervisor = Supervisor.create(topology, config, clients, time, Scheduler.THREADS, (next, old) -> {
             state = next;
             if (listener != null) {
                 listener.onChange(next, old);

@@ -4,6 +4,7 @@ import io.ottla.streams.runtime.ClientDefaults;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Interval;
 import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.runtime.Worker;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * {@link #follow} or {@link #restore} until it is {@link #restored} or {@link #takeBack} returns. Only the stream
  * thread calls these methods.
  */
-public final class RestoreThread extends Thread {
+public final class RestoreThread extends Worker {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreThread.class);
 
     /** The longest time that a command waits behind a fetch. */
@@ -60,7 +60,7 @@ public final class RestoreThread extends Thread {
 
     /** Creates the restore consumer of the stream thread that has this name. */
     public RestoreThread(Instance app, LocalState state, String streamThread) {
-        super(streamThread.replace("-StreamThread-", "-StateUpdater-"));
+        super(app.scheduler(), streamThread.replace("-StreamThread-", "-StateUpdater-"));
         this.app = app;
         consumer = app.clients()
                 .getRestoreConsumer(ClientDefaults.consumer(
@@ -89,14 +89,14 @@ public final class RestoreThread extends Thread {
         }
     }
 
-    private void handOver(LocalTask task, Runnable begin) {
-        if (getState() == State.NEW) {
-            start();
+    private void handOver(LocalTask task, Runnable open) {
+        if (!hasBegun()) {
+            begin();
         }
         handedOver.add(task);
         commands.add(() -> {
             reading.add(task);
-            begin.run();
+            open.run();
         });
     }
 
@@ -126,7 +126,7 @@ public final class RestoreThread extends Thread {
             held.forEach(finished::remove);
             done.complete(true);
         });
-        done.join();
+        app.scheduler().await(this, done);
     }
 
     /** Whether {@link #check} would throw. */
@@ -151,10 +151,9 @@ public final class RestoreThread extends Thread {
     }
 
     @Override
-    public void run() {
-        while (!stopping) {
-            guarded(this::step);
-        }
+    public boolean step() {
+        guarded(this::read);
+        return !stopping;
     }
 
     private void guarded(Runnable action) {
@@ -167,7 +166,7 @@ public final class RestoreThread extends Thread {
         }
     }
 
-    private void step() {
+    private void read() {
         long startMs = app.time().milliseconds();
         for (Runnable next = nextCommand(); next != null; next = commands.poll()) {
             next.run();
@@ -192,7 +191,7 @@ public final class RestoreThread extends Thread {
 
     private @Nullable Runnable nextCommand() {
         try {
-            return reading.isEmpty() ? commands.poll(1, TimeUnit.SECONDS) : commands.poll();
+            return reading.isEmpty() ? app.scheduler().awaitCommand(commands) : commands.poll();
         } catch (InterruptedException e) {
             throw new StreamsException(getName() + " was interrupted", e);
         }
@@ -238,7 +237,7 @@ public final class RestoreThread extends Thread {
     public void close() {
         commands.add(() -> stopping = true);
         try {
-            join();
+            app.scheduler().join(this, 0);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -7,6 +7,7 @@ import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Interval;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.TopicLookup;
+import io.ottla.streams.runtime.Worker;
 import io.ottla.streams.runtime.restore.ChangelogReader;
 import io.ottla.streams.runtime.restore.LocalState;
 import io.ottla.streams.runtime.restore.LocalTask;
@@ -32,7 +33,7 @@ import org.apache.kafka.streams.errors.TaskCorruptedException;
 import org.jspecify.annotations.Nullable;
 
 /** Loads the global stores completely, then keeps them up to date. They stay open until {@link #release}, also after a failure. */
-final class GlobalThread extends Thread {
+final class GlobalThread extends Worker {
     private final Instance app;
     private final LocalState state;
     private final Supervisor supervisor;
@@ -45,7 +46,7 @@ final class GlobalThread extends Thread {
     private boolean invalid;
 
     GlobalThread(Instance app, LocalState state, Supervisor supervisor) {
-        super(app.clientId() + "-GlobalStreamThread");
+        super(app.scheduler(), app.clientId() + "-GlobalStreamThread");
         this.app = app;
         this.state = state;
         this.supervisor = supervisor;
@@ -66,8 +67,9 @@ final class GlobalThread extends Thread {
         stopping = true;
     }
 
+    /** Its whole life is one step. */
     @Override
-    public void run() {
+    public boolean step() {
         try {
             Map<TopicPartition, String> sources = findSources();
             if (!stopping) {
@@ -86,6 +88,7 @@ final class GlobalThread extends Thread {
         } finally {
             loaded.complete(false);
         }
+        return false;
     }
 
     /** Closes the stores and the consumer. Call when this thread and all stream threads have ended. */

@@ -6,6 +6,7 @@ import io.ottla.streams.runtime.Failures;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Interval;
 import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.runtime.Worker;
 import io.ottla.streams.runtime.group.Answer;
 import io.ottla.streams.runtime.group.Membership;
 import io.ottla.streams.runtime.group.ProtocolChoice;
@@ -34,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Polls, processes and commits. After fencing or a time-out it goes back to its last commit and rejoins. */
-final class StreamThread extends Thread {
+final class StreamThread extends Worker {
     /** The life cycle of a thread. The names and their order are Kafka's, because applications and metrics see them. */
     enum Phase {
         CREATED,
@@ -86,8 +87,14 @@ final class StreamThread extends Thread {
 
     private long restoredRecords;
 
+    /** A session lasts from joining the group to the stop or the next failure. */
+    private boolean inSession;
+
+    /** Limits the wait for the last commit. Null until the session begins to end. */
+    private @Nullable Interval patience;
+
     StreamThread(Instance app, LocalState state, Supervisor supervisor, int index) {
-        super(app.clientId() + "-StreamThread-" + index);
+        super(app.scheduler(), app.clientId() + "-StreamThread-" + index);
         setDaemon(false);
         this.app = app;
         this.state = state;
@@ -167,35 +174,46 @@ final class StreamThread extends Thread {
     }
 
     @Override
-    public void run() {
+    public boolean step() {
+        boolean more = false;
         try {
-            while (!stopping) {
+            if (inSession || !stopping) {
                 runLoop(this::attempt);
+                more = true;
+            } else {
+                // Tasks are left open if the stop came during a recovery.
+                tasks.abandon();
             }
-            // Tasks are left open if the stop came during a recovery.
-            tasks.abandon();
         } catch (Throwable e) {
             // Processors written in Scala or Kotlin throw checked exceptions too.
-            enter(Phase.PARTITIONS_REVOKED);
-            tasks.abandon();
-            Utils.closeQuietly(output, "producer");
-            if (e instanceof TopologyException) {
-                // A restart would be refused again. A static member that stayed would keep its tasks, or lead the
-                // group.
-                closing = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
-                refused = true;
-            }
-            stopping = true;
-            supervisor.failed(e, true, group::announceShutdown);
+            fail(e);
         } finally {
-            closeClients();
-            supervisor.ended(this);
+            if (!more) {
+                closeClients();
+                supervisor.ended(this);
+            }
         }
+        return more;
+    }
+
+    private void fail(Throwable error) {
+        enter(Phase.PARTITIONS_REVOKED);
+        tasks.abandon();
+        Utils.closeQuietly(output, "producer");
+        if (error instanceof TopologyException) {
+            // A restart would be refused again. A static member that stayed would keep its tasks, or lead the group.
+            closing = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
+            refused = true;
+        }
+        stopping = true;
+        supervisor.failed(error, true, group::announceShutdown);
     }
 
     private void attempt() {
+        boolean joined = inSession;
+        inSession = false;
         try {
-            session();
+            inSession = joined ? proceed() : enterGroup();
         } catch (ProtocolChoice.Outdated e) {
             if (!stopping) {
                 supervisor.addThread();
@@ -210,22 +228,31 @@ final class StreamThread extends Thread {
         }
     }
 
-    /** Lasts from joining the group to the stop or the next failure. */
-    private void session() {
+    private boolean enterGroup() {
         enter(Phase.STARTING);
         output.connect();
         supervisor.earlierRuns().findLayout();
         group.subscribe();
-        while (!stopping) {
+        return true;
+    }
+
+    /** Returns false once the tasks are closed after a stop. */
+    private boolean proceed() {
+        if (!stopping) {
             round();
+            return true;
         }
-        phase = Phase.PENDING_SHUTDOWN;
-        Interval patience = new Interval(app.time(), LAST_COMMIT_MS);
-        while (!tasks.running().isEmpty() && !(group.mayCommit() && tasks.commit()) && !patience.due()) {
-            group.consumer().pause(group.consumer().assignment());
-            group.poll(Duration.ofMillis(SLICE_MS));
+        if (patience == null) {
+            phase = Phase.PENDING_SHUTDOWN;
+            patience = new Interval(app.time(), LAST_COMMIT_MS);
         }
-        tasks.closeAll();
+        if (tasks.running().isEmpty() || (group.mayCommit() && tasks.commit()) || patience.due()) {
+            tasks.closeAll();
+            return false;
+        }
+        group.consumer().pause(group.consumer().assignment());
+        group.poll(Duration.ofMillis(SLICE_MS));
+        return true;
     }
 
     private void round() {

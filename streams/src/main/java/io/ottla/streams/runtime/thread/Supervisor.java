@@ -3,7 +3,9 @@ package io.ottla.streams.runtime.thread;
 import io.ottla.streams.runtime.ClientsVersion;
 import io.ottla.streams.runtime.IgnoredSettings;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Scheduler;
 import io.ottla.streams.runtime.Settings;
+import io.ottla.streams.runtime.Worker;
 import io.ottla.streams.runtime.earlier.EarlierRuns;
 import io.ottla.streams.runtime.earlier.WindowedKeys;
 import io.ottla.streams.runtime.group.Membership;
@@ -68,6 +70,7 @@ public final class Supervisor {
             StreamsConfig config,
             KafkaClientSupplier clients,
             Time time,
+            Scheduler scheduler,
             KafkaStreams.StateListener listener) {
         ClientsVersion.require(Supervisor.class.getClassLoader());
         TopologyPlan plan = TopologyPlan.of(topology, config);
@@ -86,7 +89,7 @@ public final class Supervisor {
             if (maxAgeMs > 0) {
                 directory.deleteOlderThan(time.milliseconds() - maxAgeMs);
             }
-            app = new Instance(config, plan, clients, time, directory.processId());
+            app = new Instance(config, plan, clients, time, scheduler, directory.processId());
         } catch (RuntimeException e) {
             directory.close();
             throw e;
@@ -200,13 +203,13 @@ public final class Supervisor {
             }
             app.parts().forEach(part -> part.stores().values().forEach(localState.directory()::refuseDowngrade));
             lifecycle.move(KafkaStreams.State.REBALANCING);
-            global().ifPresent(Thread::start);
+            global().ifPresent(Worker::begin);
         }
         lifecycle.notifyListener();
         global().ifPresent(GlobalThread::awaitLoaded);
         synchronized (this) {
             if (state().isRunningOrRebalancing()) {
-                threads.forEach(Thread::start);
+                threads.forEach(Worker::begin);
             }
         }
         refresh();
@@ -216,11 +219,11 @@ public final class Supervisor {
     public synchronized Optional<String> addThread() {
         if (!state().isRunningOrRebalancing()
                 || app.plan().subtopologies().isEmpty()
-                || threads.stream().anyMatch(other -> other.getState() == Thread.State.NEW)) {
+                || threads.stream().anyMatch(other -> !other.hasBegun())) {
             return Optional.empty();
         }
         StreamThread thread = newThread();
-        thread.start();
+        thread.begin();
         return Optional.of(thread.getName());
     }
 
@@ -337,21 +340,24 @@ public final class Supervisor {
             }
         }
         threads.forEach(thread -> thread.requestStop(membership));
-        Runnable release = () -> {
-            try {
-                releaseAll();
-            } finally {
-                lifecycle.end(done);
+        new Worker(app.scheduler(), app.clientId() + "-CloseThread") {
+            @Override
+            public boolean step() {
+                try {
+                    releaseAll();
+                } finally {
+                    lifecycle.end(done);
+                }
+                return false;
             }
-        };
-        new Thread(release, app.clientId() + "-CloseThread").start();
+        }.begin();
         lifecycle.notifyListener();
     }
 
     /** The global stores close last, because stream threads read them until they end. */
     private void releaseAll() {
         for (StreamThread thread : threads) {
-            if (thread.getState() == Thread.State.NEW) {
+            if (!thread.hasBegun()) {
                 thread.closeClients();
             }
             join(thread, 0);
@@ -366,9 +372,9 @@ public final class Supervisor {
         app.close();
     }
 
-    private static void join(Thread thread, long timeoutMs) {
+    private void join(Worker thread, long timeoutMs) {
         try {
-            thread.join(timeoutMs);
+            app.scheduler().join(thread, timeoutMs);
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }

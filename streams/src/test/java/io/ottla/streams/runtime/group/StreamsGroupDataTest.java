@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.oracle.Published;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Scheduler;
 import io.ottla.streams.topology.TopologyPlan;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ class StreamsGroupDataTest {
                 TopologyPlan.of(GroupSample.topology(settings), config),
                 noClients,
                 Time.SYSTEM,
+                Scheduler.THREADS,
                 UUID.randomUUID().toString());
         var ours = GroupSample.plain(
                 new StreamsGroupData(app).describe(Map::of, Map::of).subtopologies());
