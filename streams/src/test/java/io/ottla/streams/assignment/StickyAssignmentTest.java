@@ -3,6 +3,7 @@ package io.ottla.streams.assignment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +11,12 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StickyAssignmentTest {
     @Test
@@ -80,6 +84,73 @@ class StickyAssignmentTest {
     }
 
     @Test
+    void instancesEndBalancedByTheirThreads() {
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed);
+            Map<TaskId, Long> ends = new HashMap<>();
+            IntStream.range(0, 1 + random.nextInt(24)).forEach(i -> ends.put(new TaskId(i % 2, i), 1000L));
+            int[] threads = random.ints(1 + random.nextInt(6), 1, 9).toArray();
+            var shares = settled(threads, ends, random.nextInt(2));
+            var loads = shares.values().stream()
+                    .mapToInt(share -> share.active().size())
+                    .summaryStatistics();
+            assertThat(loads.getMax() - loads.getMin())
+                    .as("threads of seed %d", seed)
+                    .isLessThanOrEqualTo(1);
+            List<Integer> tasks = byProcess(shares, StickyAssignment.Share::active);
+            for (int one = 0; one < threads.length; one++) {
+                for (int other = 0; other < threads.length; other++) {
+                    assertThat((tasks.get(one) - 1) * threads[other])
+                            .as("seed %d: %s on %s", seed, tasks, Arrays.toString(threads))
+                            .isLessThanOrEqualTo(tasks.get(other) * threads[one]);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, 3, 4", "24, 6, 8"})
+    void equalInstancesGetEqualSharesAlthoughThreadsAreLeftOver(int tasks, int instances, int threads) {
+        Map<TaskId, Long> ends = new HashMap<>();
+        IntStream.range(0, tasks).forEach(i -> ends.put(new TaskId(0, i), 1000L));
+        var shares = settled(IntStream.generate(() -> threads).limit(instances).toArray(), ends, 1);
+        assertThat(byProcess(shares, StickyAssignment.Share::active)).containsOnly(tasks / instances);
+        assertThat(byProcess(shares, StickyAssignment.Share::standby)).containsOnly(tasks / instances);
+    }
+
+    /** Begins with all tasks on one thread. A thread's id is its process, a dash and its number. */
+    private static Map<String, StickyAssignment.Share> settled(int[] threads, Map<TaskId, Long> ends, int standbys) {
+        var limits = new StickyAssignment.Limits(10, standbys, 2, List.of());
+        Map<String, StickyAssignment.Share> shares = new TreeMap<>();
+        for (int process = 0; process < threads.length; process++) {
+            for (int thread = 0; thread < threads[process]; thread++) {
+                shares.put(process + "-" + thread, new StickyAssignment.Share());
+            }
+        }
+        shares.get("0-0").active().addAll(ends.keySet());
+        for (int round = 0; round < 40; round++) {
+            var next = rebalance(shares, ends, limits);
+            if (next.equals(shares)) {
+                return shares;
+            }
+            shares = next;
+        }
+        throw new AssertionError("The assignment does not settle on " + Arrays.toString(threads));
+    }
+
+    private static String process(String thread) {
+        return thread.split("-", -1)[0];
+    }
+
+    private static List<Integer> byProcess(
+            Map<String, StickyAssignment.Share> shares, Function<StickyAssignment.Share, Set<TaskId>> kind) {
+        Map<String, Integer> counts = new TreeMap<>();
+        shares.forEach(
+                (id, share) -> counts.merge(process(id), kind.apply(share).size(), Integer::sum));
+        return List.copyOf(counts.values());
+    }
+
+    @Test
     void aMemberGetsNoCopyOfATaskThatItCannotRun() {
         Set<TaskId> tasks = Set.of(new TaskId(0, 0), new TaskId(0, 1), new TaskId(0, 2), new TaskId(1, 0));
         var other = new StickyAssignment.Member(
@@ -116,10 +187,13 @@ class StickyAssignmentTest {
         before.forEach((id, share) -> {
             Map<TaskId, Long> held = new HashMap<>(ends);
             held.keySet()
-                    .removeIf(task ->
-                            !share.active().contains(task) && !share.standby().contains(task));
-            members.add(
-                    new StickyAssignment.Member(id, id, share.active(), share.standby(), held, Set.of(0, 1), Map.of()));
+                    .removeIf(task -> before.keySet().stream()
+                            .filter(other -> process(other).equals(process(id)))
+                            .map(before::get)
+                            .noneMatch(own ->
+                                    own.active().contains(task) || own.standby().contains(task)));
+            members.add(new StickyAssignment.Member(
+                    id, process(id), share.active(), share.standby(), held, Set.of(0, 1), Map.of()));
         });
         var after = StickyAssignment.assign(members, ends.keySet(), ends, limits);
         assertThat(after.values().stream()

@@ -25,14 +25,14 @@ class ThreadSharesTest {
             List<StickyAssignment.Share> owners = List.copyOf(before.values());
             tasks.forEach(
                     task -> owners.get(random.nextInt(owners.size())).active().add(task));
-            var after = ThreadShares.of(threads(before), tasks, Set.of());
+            var after = ThreadShares.of(threads(before), new StickyAssignment.Share(tasks, Set.of(), Set.of()));
             assertThat(after.values().stream().flatMap(share -> share.active().stream()))
                     .containsExactlyInAnyOrderElementsOf(tasks);
             var sizes = after.values().stream()
                     .mapToInt(share -> share.active().size())
                     .summaryStatistics();
             assertThat(sizes.getMax() - sizes.getMin()).as("seed %d", seed).isLessThanOrEqualTo(1);
-            assertThat(ThreadShares.of(threads(after), tasks, Set.of()))
+            assertThat(ThreadShares.of(threads(after), new StickyAssignment.Share(tasks, Set.of(), Set.of())))
                     .as("seed %d", seed)
                     .isEqualTo(after);
         }
@@ -43,5 +43,18 @@ class ThreadSharesTest {
                 .map(each -> new StickyAssignment.Member(
                         each.getKey(), "p", each.getValue().active(), Set.of(), Map.of(), Set.of(0), Map.of()))
                 .toList();
+    }
+
+    @Test
+    void aWarmupWaitsOnTheThreadThatWillRunItsTask() {
+        TaskId runs = new TaskId(0, 0);
+        Set<TaskId> warm = Set.of(new TaskId(0, 1));
+        Map<String, StickyAssignment.Share> before = new TreeMap<>(Map.of(
+                "t0",
+                new StickyAssignment.Share(Set.of(runs), Set.of(), Set.of()),
+                "t1",
+                new StickyAssignment.Share()));
+        assertThat(ThreadShares.of(threads(before), new StickyAssignment.Share(Set.of(runs), warm, warm)))
+                .containsEntry("t1", new StickyAssignment.Share(Set.of(), warm, warm));
     }
 }

@@ -76,7 +76,9 @@ final class CustomAssignment {
 
     private void divide(KafkaStreamsAssignment process, List<StickyAssignment.Member> threads) {
         shares.putAll(ThreadShares.of(
-                threads, ids(process, AssignedTask.Type.ACTIVE), ids(process, AssignedTask.Type.STANDBY)));
+                threads,
+                new StickyAssignment.Share(
+                        ids(process, AssignedTask.Type.ACTIVE), ids(process, AssignedTask.Type.STANDBY), Set.of())));
         process.followupRebalanceDeadline()
                 .ifPresent(time -> followUps.put(threads.get(0).id(), time.toEpochMilli()));
     }
