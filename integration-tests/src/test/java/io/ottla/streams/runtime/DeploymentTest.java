@@ -153,8 +153,25 @@ class DeploymentTest extends OnCluster {
         run(counting("store", "added"), 3);
     }
 
-    @Test
-    void aStaticLeaderThatReturnsWithARenamedStoreFailsAlone() throws Exception {
+    /** The version fails a check. The message of its refusal has these words. */
+    private StreamsBuilder refusedFor(String words) {
+        StreamsBuilder builder = new StreamsBuilder();
+        switch (words) {
+            case "renamed-changelog" -> {
+                return counting("renamed");
+            }
+            case "do not exist" -> builder.stream(List.of(id, id + "-missing"));
+            case "equally many partitions" ->
+                builder.stream(id).join(builder.table(id + "-other"), (value, row) -> row);
+            default -> builder.stream(id + "-other");
+        }
+        return builder;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"renamed-changelog", "do not exist", "equally many partitions", "same application.id"})
+    void aStaticLeaderThatReturnsWithABadVersionFailsAlone(String refusal) throws Exception {
+        createTopic(id + "-other");
         Brokers.await(
                 admin.createPartitions(Map.of(id, NewPartitions.increaseTo(2))).all());
         settings.put("session.timeout.ms", 600_000);
@@ -178,9 +195,8 @@ class DeploymentTest extends OnCluster {
         leader.close();
         settings.put("group.instance.id", "leader");
         settings.put("state.dir", folder.resolve("instance0").toString());
-        start(counting("renamed"));
-
-        assertThat(failure.get()).hasMessageContaining("renamed-changelog");
+        start(refusedFor(refusal));
+        assertThat(failure.get()).hasMessageContaining(refusal);
         write(keys.toArray(String[]::new));
         await(() -> commits().get(kept).offset() == 2 * before);
         await(() -> activeTasks(other).count() == 2);

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One cluster for a test class. Each test has its own application id, which also names its input topic. */
 @Timeout(90)
 abstract class OnCluster {
-    private static OttlaCluster cluster;
+    static OttlaCluster cluster;
     static Admin admin;
     final String id = "app" + UUID.randomUUID();
     final Map<String, Object> settings = new HashMap<>();

@@ -26,11 +26,18 @@ import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.TopologyException;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.assignment.TaskAssignor;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Membership in a classic consumer group, whose leader assigns the tasks. */
 final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener {
+    private static final Logger LOG = LoggerFactory.getLogger(ClassicProtocol.class);
     private static final int SESSION_TIMEOUT_MS = 6000;
     private static final int HEARTBEAT_MS = 500;
+
+    /** How long a member waits for the second rebalance of a move before it asks for it. */
+    private static final long HANDOVER_MS = 5000;
 
     private final Instance app;
     private final LocalState state;
@@ -38,7 +45,10 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
     private final Optional<TaskAssignor> assignor;
     private final String incarnation = UUID.randomUUID().toString();
     private boolean shutdown;
-    private boolean ownTopicsExist;
+    private Join.Standing standing = Join.Standing.NEW;
+
+    /** The partition counts that the group had when this member's topics were last found to fit. */
+    private @Nullable Map<String, Integer> checkedCounts;
 
     ClassicProtocol(Instance app, LocalState state, Membership member) {
         this.app = app;
@@ -71,6 +81,10 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
             member.consumer().enforceRebalance();
         } else if (answer != null && app.time().milliseconds() >= answer.followUpMs()) {
             member.consumer().enforceRebalance("the task assignor asked for another rebalance");
+        } else if (answer != null && !answer.settled() && member.sinceAssignmentMs() > HANDOVER_MS) {
+            // A static member that restarts before it has given its tasks up has nothing to give up, and does not
+            // rejoin.
+            member.consumer().enforceRebalance("tasks still wait for their old owners");
         }
     }
 
@@ -124,7 +138,8 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
                 offsetSums(),
                 fingerprint(),
                 incarnation,
-                app.config().getClientTags());
+                app.config().getClientTags(),
+                standing);
     }
 
     private Map<TaskId, Long> offsetSums() {
@@ -137,7 +152,7 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
     }
 
     GroupAssignment lead(Cluster seen, GroupSubscription group) {
-        return new Rebalance(app, group).run(() -> new InternalTopics(app, state).prepare(seen), assignor);
+        return new Rebalance(app, seen, group).run(() -> new InternalTopics(app, state).prepare(seen), assignor);
     }
 
     void receive(Answer received) {
@@ -156,13 +171,38 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
         });
     }
 
-    /** A broker would otherwise create a missing topic at the first send, with the wrong partitions and settings. */
+    /** A version that the leader has not checked checks itself, and then tells the leader that it may run. */
     private void accept(Answer received) {
-        if (!ownTopicsExist && !received.leaderTopics().equals(internalTopics(app))) {
-            new InternalTopics(app, state).prepareBesideLeader();
+        boolean runs = received.reason().isEmpty();
+        boolean topicsExist = received.leaderTopics().equals(internalTopics(app));
+        Map<String, Integer> counts = received.taskMap().partitions();
+        if ((runs && topicsExist) || counts.equals(checkedCounts) || checkOwnTopics(topicsExist)) {
+            if (!runs && standing == Join.Standing.NEW) {
+                member.consumer().enforceRebalance("this version is ready to run");
+            }
+            checkedCounts = counts;
+            standing = runs ? Join.Standing.RUNS : Join.Standing.CHECKED;
+        } else {
+            standing = Join.Standing.NEW;
         }
-        ownTopicsExist = true;
         member.assign(received);
+    }
+
+    /**
+     * A broker would otherwise create a missing topic at the first send, with the wrong partitions and settings. Returns false for a
+     * member that lacks only an input, because it can run the tasks that it shares with the leader.
+     */
+    private boolean checkOwnTopics(boolean internalOnesExist) {
+        try {
+            new InternalTopics(app, state).prepareBesideLeader();
+            return true;
+        } catch (MissingSourceTopicException e) {
+            if (!internalOnesExist) {
+                throw e;
+            }
+            LOG.warn("The version of this instance cannot take over. {}", e.getMessage());
+            return false;
+        }
     }
 
     /** A hash of the names of the internal topics. */

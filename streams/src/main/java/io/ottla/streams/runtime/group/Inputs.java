@@ -5,9 +5,11 @@ import io.ottla.streams.topology.TopicNames;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,10 +43,7 @@ record Inputs(String text) {
             return Set.of();
         }
         Set<String> theirs = other.entries().collect(Collectors.toSet());
-        return entries()
-                .filter(theirs::contains)
-                .map(entry -> Integer.valueOf(entry.substring(0, entry.indexOf(':'))))
-                .collect(Collectors.toSet());
+        return entries().filter(theirs::contains).map(Inputs::number).collect(Collectors.toSet());
     }
 
     /** Whether the two may be versions of one application: they name a common topic, or one of them has a pattern. */
@@ -62,10 +61,35 @@ record Inputs(String text) {
         return entries().anyMatch(entry -> entry.indexOf(']') < entry.length() - 1);
     }
 
-    private Set<String> topics() {
+    /** The topics that are named. */
+    Set<String> topics() {
+        return entries().flatMap(Inputs::named).collect(Collectors.toSet());
+    }
+
+    /** The sub-topology that reads a topic. The text lacks the flags of patterns, so one that needs them finds none. */
+    Optional<Integer> partOf(String topic) {
         return entries()
-                .flatMap(entry -> Arrays.stream(entry.substring(entry.indexOf('[') + 1, entry.indexOf(']'))
-                        .split(", ")))
-                .collect(Collectors.toSet());
+                .filter(entry -> named(entry).anyMatch(topic::equals))
+                .findFirst()
+                .or(() -> entries().filter(entry -> matches(entry, topic)).findFirst())
+                .map(Inputs::number);
+    }
+
+    private static int number(String entry) {
+        return Integer.parseInt(entry.substring(0, entry.indexOf(':')));
+    }
+
+    private static Stream<String> named(String entry) {
+        return Arrays.stream(entry.substring(entry.indexOf('[') + 1, entry.indexOf(']'))
+                        .split(", "))
+                .filter(topic -> !topic.isEmpty());
+    }
+
+    private static boolean matches(String entry, String topic) {
+        try {
+            return Pattern.matches(entry.substring(entry.indexOf(']') + 1), topic);
+        } catch (PatternSyntaxException needsFlags) {
+            return false;
+        }
     }
 }

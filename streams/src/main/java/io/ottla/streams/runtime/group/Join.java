@@ -1,6 +1,7 @@
 package io.ottla.streams.runtime.group;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -24,7 +25,20 @@ record Join(
         Map<TaskId, Long> offsets,
         String fingerprint,
         String incarnation,
-        Map<String, String> tags) {
+        Map<String, String> tags,
+        Standing standing) {
+    /** What the member has learnt about its version. A later one counts for more. */
+    enum Standing {
+        /** Releases up to 0.3.0 do not tell. */
+        UNKNOWN,
+        /** The topics of the version have not been checked. */
+        NEW,
+        /** The topics exist and fit. */
+        CHECKED,
+        /** The group has run this version at the last rebalance. */
+        RUNS
+    }
+
     /** The offset sum of a running task. */
     static final long RUNNING = Long.MAX_VALUE;
 
@@ -43,7 +57,8 @@ record Join(
                 incarnation,
                 GroupText.words(tags.entrySet().stream()
                         .map(tag -> GroupText.escape(tag.getKey()) + "=" + GroupText.escape(tag.getValue()))
-                        .toList()));
+                        .toList()),
+                standing.name());
     }
 
     static Join decode(ByteBuffer bytes) {
@@ -57,6 +72,14 @@ record Join(
                 GroupText.pairs(next.get(), TaskId::parse, Long::valueOf),
                 next.get(),
                 next.get(),
-                GroupText.pairs(next.get(), GroupText::unescape, GroupText::unescape));
+                GroupText.pairs(next.get(), GroupText::unescape, GroupText::unescape),
+                standing(next.get()));
+    }
+
+    private static Standing standing(String field) {
+        return Arrays.stream(Standing.values())
+                .filter(each -> each.name().equals(field))
+                .findAny()
+                .orElse(Standing.UNKNOWN);
     }
 }

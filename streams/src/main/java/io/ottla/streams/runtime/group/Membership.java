@@ -51,6 +51,7 @@ public final class Membership {
     private @Nullable Answer answer;
     private @Nullable RuntimeException failure;
     private volatile String notice = "";
+    private volatile boolean idleByVersion;
     private long assignedAtMs;
     private boolean justAssigned;
 
@@ -107,6 +108,11 @@ public final class Membership {
         return notice;
     }
 
+    /** Whether the last assignment had no task for the member, because its group runs another version. Any thread may ask. */
+    public boolean idleByVersion() {
+        return idleByVersion;
+    }
+
     void beginRebalance() {
         answer = null;
     }
@@ -118,8 +124,9 @@ public final class Membership {
         assignedAtMs = app.time().milliseconds();
         app.setTaskMap(received.taskMap());
         notice = received.reason();
+        idleByVersion = !notice.isEmpty() && received.share().active().isEmpty();
         if (!notice.isEmpty()) {
-            LOG.warn("{}", notice);
+            LOG.warn("{}{}", idleByVersion ? "This thread has no tasks because of its version. " : "", notice);
         }
     }
 

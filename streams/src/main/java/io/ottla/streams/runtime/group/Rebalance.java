@@ -4,9 +4,9 @@ import io.ottla.streams.assignment.StickyAssignment;
 import io.ottla.streams.runtime.Instance;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.TaskMap;
-import io.ottla.streams.runtime.topics.InternalTopics;
 import io.ottla.streams.topology.Subtopology;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupAssignment;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscription;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
 import org.apache.kafka.streams.errors.TopologyException;
@@ -31,123 +33,189 @@ import org.apache.kafka.streams.processor.assignment.TaskAssignor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One assignment by the leader of a classic group. The leader's topology counts. During a rolling deployment a member
- * gets only tasks of those sub-topologies that read the same topics in its version.
+ * One assignment by the leader of a classic group. During a rolling deployment the group runs the version that has the most instances.
+ * Another member gets only tasks of those sub-topologies that read the same topics in its version. A leader whose own version
+ * is refused ends alone.
  */
 final class Rebalance {
     private final Instance app;
+    private final Cluster seen;
     private final GroupSubscription group;
-    private final Inputs inputs;
+    private final Inputs own;
     private final Map<String, Join> joins = new TreeMap<>();
     private final Map<String, Assignment> result = new HashMap<>();
     private final Map<TopicPartition, TaskId> taskOf = new HashMap<>();
     private final List<StickyAssignment.Member> members = new ArrayList<>();
 
-    Rebalance(Instance app, GroupSubscription group) {
+    /** The version whose tasks are assigned. */
+    private Inputs running;
+
+    private TaskMap taskMap = TaskMap.EMPTY;
+
+    /** The cluster is the metadata of the leader's consumer, which covers the topics of all members. */
+    Rebalance(Instance app, Cluster seen, GroupSubscription group) {
         this.app = app;
+        this.seen = seen;
         this.group = group;
-        inputs = Inputs.of(app.plan().subtopologies());
+        own = Inputs.of(app.plan().subtopologies());
+        running = own;
+        group.groupSubscription().forEach((id, subscription) -> joins.put(id, Join.decode(subscription.userData())));
     }
 
-    /** Prepares the topics and answers every member. Blocks. */
+    /** Prepares the topics of the leader's version, and answers every member. Blocks. */
     GroupAssignment run(Supplier<Map<String, Integer>> prepareTopics, Optional<TaskAssignor> custom) {
-        group.groupSubscription().forEach(this::admit);
-        if (joins.values().stream().anyMatch(Join::shutdown)) {
-            return refuseAll(
-                    Answer.Refusal.SHUTDOWN, "An instance failed and asked the whole application to shut down");
+        Inputs incumbent = incumbent().orElseThrow().inputs();
+        Predicate<Join> stranger = join -> !join.inputs().related(incumbent);
+        String taken = "a running application with the same application.id reads " + incumbent.text()
+                + "; stop it or use another id";
+        if (joins.values().stream().anyMatch(join -> join.shutdown() && !stranger.test(join))) {
+            refuse(stranger, Answer.Refusal.TOPOLOGY, taken);
+            refuse(
+                    join -> true,
+                    Answer.Refusal.SHUTDOWN,
+                    "An instance failed and asked the whole application to shut down");
+            return new GroupAssignment(result);
         }
-        TaskMap taskMap;
+        if (!own.related(incumbent)) {
+            return withoutLeader(Answer.Refusal.TOPOLOGY, taken);
+        }
+        Map<String, Integer> counts;
         try {
-            taskMap = TaskMap.of(prepareTopics.get());
+            counts = prepareTopics.get();
         } catch (MissingSourceTopicException e) {
-            return refuseAll(Answer.Refusal.MISSING_SOURCE, e.getMessage());
-        } catch (InternalTopics.RenamedStore e) {
-            return withoutLeader(reason(e), TaskMap.of(e.counts));
+            return withoutLeader(Answer.Refusal.MISSING_SOURCE, e.getMessage());
         } catch (TopologyException e) {
-            return refuseAll(Answer.Refusal.TOPOLOGY, reason(e));
+            return withoutLeader(
+                    Answer.Refusal.TOPOLOGY, String.valueOf(e.getMessage()).replace("Invalid topology: ", ""));
         }
-        listTasks(taskMap);
-        joins.forEach((id, join) -> members.add(member(id, join)));
-        return custom.map(assignor -> byApplication(assignor, taskMap)).orElseGet(() -> sticky(taskMap));
+        refuse(stranger, Answer.Refusal.TOPOLOGY, taken);
+        if (custom.isPresent()) {
+            // An application's assignor needs the topology of the tasks, and the leader has only its own.
+            choose(own, counts);
+            return byApplication(custom.get());
+        }
+        chooseLargest(counts);
+        return sticky();
     }
 
-    private static String reason(TopologyException refusal) {
-        return String.valueOf(refusal.getMessage()).replace("Invalid topology: ", "");
+    private List<Version> versions() {
+        return Version.among(joins, group.groupSubscription());
+    }
+
+    /** The version that was there first, as far as the members can tell. */
+    private Optional<Version> incumbent() {
+        return versions().stream()
+                .max(Comparator.comparing(Version::standing)
+                        .thenComparingInt(Version::instances)
+                        .thenComparing(this::isOwn));
+    }
+
+    private boolean isOwn(Version version) {
+        return version.inputs().equals(own);
+    }
+
+    /** Of two versions with equally many instances, the one that runs goes on. */
+    private void chooseLargest(Map<String, Integer> ownCounts) {
+        Comparator<Version> order = Comparator.comparingInt(Version::instances)
+                .thenComparing(version -> version.standing() == Join.Standing.RUNS)
+                .thenComparing(this::isOwn);
+        for (Version version : versions().stream().sorted(order.reversed()).toList()) {
+            Map<String, Integer> counts = isOwn(version) ? ownCounts : countsOf(version);
+            if (isOwn(version) || version.canRun(counts)) {
+                choose(version.inputs(), counts);
+                return;
+            }
+        }
+    }
+
+    private Map<String, Integer> countsOf(Version version) {
+        Map<String, Integer> counts = app.brokers().partitionCounts(version.topics());
+        seen.topics().stream()
+                .filter(version.topics()::contains)
+                .forEach(topic ->
+                        counts.merge(topic, seen.partitionsForTopic(topic).size(), Math::max));
+        return counts;
+    }
+
+    private void choose(Inputs version, Map<String, Integer> counts) {
+        running = version;
+        taskMap = TaskMap.of(counts);
+        counts.forEach((topic, count) -> partOf(topic).ifPresent(part -> {
+            for (int number = 0; number < count; number++) {
+                taskOf.put(new TopicPartition(topic, number), new TaskId(part, number));
+            }
+        }));
+        joins.forEach((id, join) -> members.add(member(id, join)));
+    }
+
+    private Optional<Integer> partOf(String topic) {
+        return running.equals(own)
+                ? app.plan().subtopologies().stream()
+                        .filter(part -> part.reads(topic))
+                        .findFirst()
+                        .map(Subtopology::id)
+                : running.partOf(topic);
     }
 
     /** The other instances keep their tasks until one of them leads. Those that are new check their own topics. */
-    private GroupAssignment withoutLeader(String reason, TaskMap taskMap) {
-        listTasks(taskMap);
+    private GroupAssignment withoutLeader(Answer.Refusal refusal, @Nullable String reason) {
+        refuse(join -> join.process().equals(app.processId()) && join.inputs().equals(own), refusal, reason);
+        incumbent().ifPresent(version -> choose(version.inputs(), countsOf(version)));
         Map<String, StickyAssignment.Share> kept = new TreeMap<>();
+        for (StickyAssignment.Member member : members) {
+            var share = new StickyAssignment.Share();
+            member.active().stream()
+                    .filter(task -> member.subtopologies().contains(task.subtopology()))
+                    .forEach(share.active()::add);
+            share.standby().addAll(member.standby());
+            kept.put(member.id(), share);
+        }
+        return answer(kept, Map.of(), false);
+    }
+
+    private void refuse(Predicate<Join> whom, Answer.Refusal refusal, @Nullable String reason) {
         joins.forEach((id, join) -> {
-            if (join.process().equals(app.processId())) {
-                refuse(id, Answer.refuse(Answer.Refusal.TOPOLOGY, reason, join));
-            } else {
-                var share = new StickyAssignment.Share();
-                StickyAssignment.Member member = member(id, join);
-                share.active().addAll(member.active());
-                share.active().removeIf(task -> !member.subtopologies().contains(task.subtopology()));
-                share.standby().addAll(join.standby());
-                kept.put(id, share);
+            if (whom.test(join)) {
+                result.put(
+                        id,
+                        new Assignment(
+                                List.of(), Answer.refuse(refusal, reason, join).encode()));
             }
         });
-        return answer(kept, taskMap, Map.of(), "");
+        joins.values().removeIf(whom);
     }
 
-    private void admit(String id, Subscription subscription) {
-        Join join = Join.decode(subscription.userData());
-        if (join.inputs().related(inputs)) {
-            joins.put(id, join);
-        } else {
-            String reason = "a running application with the same application.id reads " + inputs.text()
-                    + "; stop it or use another id";
-            refuse(id, Answer.refuse(Answer.Refusal.TOPOLOGY, reason, join));
-        }
-    }
-
-    private GroupAssignment refuseAll(Answer.Refusal refusal, @Nullable String reason) {
-        joins.forEach((id, join) -> refuse(id, Answer.refuse(refusal, reason, join)));
-        return new GroupAssignment(result);
-    }
-
-    private void refuse(String id, Answer answer) {
-        result.put(id, new Assignment(List.of(), answer.encode()));
-    }
-
-    private void listTasks(TaskMap taskMap) {
-        for (Subtopology part : app.plan().subtopologies()) {
-            for (int number = 0; number < taskMap.taskCount(part); number++) {
-                TaskId task = new TaskId(part.id(), number);
-                taskMap.inputs(part, number).forEach(input -> taskOf.put(input, task));
-            }
-        }
+    private Set<TaskId> ownedBy(Subscription subscription) {
+        return subscription.ownedPartitions().stream()
+                .flatMap(input -> Stream.ofNullable(taskOf.get(input)))
+                .collect(Collectors.toSet());
     }
 
     private StickyAssignment.Member member(String id, Join join) {
-        Set<TaskId> owned = Objects.requireNonNull(group.groupSubscription().get(id)).ownedPartitions().stream()
-                .flatMap(input -> Stream.ofNullable(taskOf.get(input)))
-                .collect(Collectors.toSet());
         return new StickyAssignment.Member(
                 id,
                 join.process(),
-                owned,
+                ownedBy(Objects.requireNonNull(group.groupSubscription().get(id))),
                 join.standby(),
                 join.offsets(),
-                inputs.commonParts(join.inputs(), app.settings().applicationId()),
+                running.commonParts(join.inputs(), app.settings().applicationId()),
                 join.tags());
     }
 
-    private GroupAssignment sticky(TaskMap taskMap) {
+    private GroupAssignment sticky() {
         Set<TaskId> tasks = new HashSet<>(taskOf.values());
         Settings settings = app.settings();
         var limits = new StickyAssignment.Limits(
                 settings.acceptableLag(), settings.standbys(), settings.warmups(), settings.spreadTags());
-        return answer(
-                StickyAssignment.assign(members, tasks, ChangelogEnds.sums(app, tasks), limits), taskMap, Map.of());
+        // The leader does not know the changelogs of another version.
+        Map<TaskId, Long> ends = running.equals(own)
+                ? ChangelogEnds.sums(app, tasks)
+                : tasks.stream().collect(Collectors.toMap(task -> task, task -> Join.CAUGHT_UP));
+        return answer(StickyAssignment.assign(members, tasks, ends, limits), Map.of(), true);
     }
 
     /** The application's assignor sees only the instances that can run every task. */
-    private GroupAssignment byApplication(TaskAssignor assignor, TaskMap taskMap) {
+    private GroupAssignment byApplication(TaskAssignor assignor) {
         var view = new ApplicationView(
                 app,
                 taskMap,
@@ -160,22 +228,20 @@ final class Rebalance {
         var custom = new CustomAssignment(assignor, view, group);
         Map<String, StickyAssignment.Share> shares = new TreeMap<>(custom.shares());
         members.forEach(member -> shares.putIfAbsent(member.id(), new StickyAssignment.Share()));
-        return custom.confirm(answer(shares, taskMap, custom.followUps()));
+        return custom.confirm(answer(shares, custom.followUps(), true));
     }
 
+    /** Another rebalance follows unless the leader stays. */
     private GroupAssignment answer(
-            Map<String, StickyAssignment.Share> shares, TaskMap taskMap, Map<String, Long> followUps) {
-        return answer(shares, taskMap, followUps, ClassicProtocol.internalTopics(app));
-    }
-
-    private GroupAssignment answer(
-            Map<String, StickyAssignment.Share> shares, TaskMap taskMap, Map<String, Long> followUps, String topics) {
+            Map<String, StickyAssignment.Share> shares, Map<String, Long> followUps, boolean leaderStays) {
+        String topics = leaderStays && running.equals(own) ? ClassicProtocol.internalTopics(app) : "";
+        Map<String, Set<TaskId>> owned = new HashMap<>();
+        group.groupSubscription().forEach((id, subscription) -> owned.put(id, ownedBy(subscription)));
         shares.forEach((id, share) ->
                 announce(Objects.requireNonNull(joins.get(id)).endpoint().trim(), share, taskMap));
-
         shares.forEach((id, share) -> {
             Join join = Objects.requireNonNull(joins.get(id));
-            boolean settled = !holdBack(id, share);
+            boolean settled = !holdBack(id, share, owned) && leaderStays;
             List<TopicPartition> partitions = taskOf.keySet().stream()
                     .filter(input -> share.active().contains(taskOf.get(input)))
                     .toList();
@@ -201,11 +267,11 @@ final class Rebalance {
     }
 
     /** A task's old owner must commit first. Until it has rejoined, the new owner keeps its copy as a standby. */
-    private boolean holdBack(String id, StickyAssignment.Share share) {
+    private static boolean holdBack(String id, StickyAssignment.Share share, Map<String, Set<TaskId>> owned) {
         List<TaskId> waiting = share.active().stream()
-                .filter(task -> members.stream()
+                .filter(task -> owned.entrySet().stream()
                         .anyMatch(other ->
-                                !other.id().equals(id) && other.active().contains(task)))
+                                !other.getKey().equals(id) && other.getValue().contains(task)))
                 .toList();
         waiting.forEach(share.active()::remove);
         share.standby().addAll(waiting);
@@ -213,10 +279,11 @@ final class Rebalance {
     }
 
     private String notice(Join join) {
-        return join.inputs().equals(inputs)
+        return join.inputs().equals(running)
                 ? ""
-                : "This instance reads " + join.inputs().text() + ", but the leader of its group reads " + inputs.text()
-                        + ". Until all instances have the same version, it runs only the sub-topologies on which both agree,"
+                : "This instance reads " + join.inputs().text() + ", but its group runs the version that reads "
+                        + running.text()
+                        + ". Until most instances have its version, it runs only the sub-topologies on which both agree,"
                         + " and none if their repartition topics differ";
     }
 }

@@ -17,6 +17,11 @@ final class Retries {
         return restored.addAll(corrupt) || nowMs - failingSinceMs < timeoutMs;
     }
 
+    /** Whether a failure has not been followed by progress yet. */
+    boolean failing() {
+        return failingSinceMs >= 0;
+    }
+
     void reset() {
         failingSinceMs = -1;
         restored.clear();

@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
@@ -200,7 +202,7 @@ final class StreamThread extends Worker {
         enter(Phase.PARTITIONS_REVOKED);
         tasks.abandon();
         Utils.closeQuietly(output, "producer");
-        if (error instanceof TopologyException) {
+        if (error instanceof TopologyException || error instanceof MissingSourceTopicException) {
             // A restart would be refused again. A static member that stayed would keep its tasks, or lead the group.
             closing = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
             refused = true;
@@ -386,8 +388,9 @@ final class StreamThread extends Worker {
                     && !(error instanceof RetriableException || error instanceof TaskCorruptedException)) {
                 throw error;
             }
-            if (!retries.allow(
-                    corrupt, app.time().milliseconds(), app.settings().taskTimeoutMs())) {
+            if (!waitsForBrokers(error)
+                    && !retries.allow(
+                            corrupt, app.time().milliseconds(), app.settings().taskTimeoutMs())) {
                 throw new StreamsException("No progress within task.timeout.ms: " + error.getMessage(), error);
             }
         }
@@ -398,6 +401,17 @@ final class StreamThread extends Worker {
         tasks.rollBack(corrupt, !corrupt.isEmpty());
         output.close();
         app.time().sleep(app.settings().backoffMs());
+    }
+
+    /**
+     * {@code task.timeout.ms} limits tasks (KIP-572), so a thread that has had none waits without end. It does not if the cluster has
+     * answered, and refuses the member or its topics.
+     */
+    private boolean waitsForBrokers(RuntimeException error) {
+        return error instanceof RetriableException
+                && tasks.active().isEmpty()
+                && !retries.failing()
+                && !Failures.causedBy(error, InconsistentGroupProtocolException.class, TopicExistsException.class);
     }
 
     /** The tasks to restore anew. Throws the error if a damaged store cannot be restored. */

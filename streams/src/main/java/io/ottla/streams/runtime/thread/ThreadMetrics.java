@@ -74,6 +74,7 @@ final class ThreadMetrics {
         Consumer<?, ?> consumer = thread.group().consumer();
         List<StreamThread.Phase> numbers = List.of(StreamThread.Phase.values());
         group.gauge("state", () -> thread.phase().name());
+        group.gauge("idle-by-version", () -> thread.group().idleByVersion() ? 1 : 0);
         group.with(Map.of("process-id", app.processId())).gauge("thread-state", () -> numbers.indexOf(thread.phase()));
         group.gauge(
                 "blocked-time-ns-total",

@@ -24,19 +24,6 @@ import org.apache.kafka.streams.errors.TopologyException;
 
 /** Checks the topics of an application and creates the internal ones. Nothing is created unless all checks pass. */
 public record InternalTopics(Instance app, LocalState state) {
-    /** This version of the application must not run, but another one may. */
-    public static final class RenamedStore extends TopologyException {
-        private static final long serialVersionUID = 1L;
-
-        /** What {@link #prepare} would have returned. */
-        public final transient Map<String, Integer> counts;
-
-        private RenamedStore(String reason, Map<String, Integer> counts) {
-            super(reason);
-            this.counts = counts;
-        }
-    }
-
     /** The names of all topics, and the partition counts of the user's topics that the application reads. */
     private record Listing(Set<String> names, Map<String, Integer> inputs) {}
 
@@ -126,7 +113,7 @@ public record InternalTopics(Instance app, LocalState state) {
         }
         AbandonedState abandoned = new AbandonedState(app, state);
         abandoned.find(missing.keySet(), names).ifPresent(reason -> {
-            throw new RenamedStore(reason, counts);
+            throw new TopologyException(reason);
         });
         Set<String> lost = abandoned.lost(missing.keySet());
         try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,7 @@ class GroupTextTest {
         Join old = Join.decode(bytes(OLD_JOIN));
         assertThat(old.offsets()).isEqualTo(Map.of(new TaskId(0, 1), 7L));
         assertThat(old.tags()).isEmpty();
+        assertThat(old.standing()).isEqualTo(Join.Standing.UNKNOWN);
         Join tagged = new Join(
                 "p",
                 "host:1",
@@ -27,8 +29,9 @@ class GroupTextTest {
                 old.offsets(),
                 "print",
                 "life",
-                Map.of("zone", "eu west=1\n"));
-        assertThat(text(tagged.encode())).isEqualTo(OLD_JOIN + "\nzone=eu+west%3D1%0A");
+                Map.of("zone", "eu west=1\n"),
+                Join.Standing.CHECKED);
+        assertThat(text(tagged.encode())).isEqualTo(OLD_JOIN + "\nzone=eu+west%3D1%0A\nCHECKED");
         assertThat(Join.decode(tagged.encode())).isEqualTo(tagged);
     }
 
@@ -51,6 +54,15 @@ class GroupTextTest {
                 .isEmpty();
         assertThat(new Inputs("0:[a]").related(new Inputs("0:[c] 1:[a, b]"))).isTrue();
         assertThat(new Inputs("0:[a]").related(new Inputs("0:[b]"))).isFalse();
+    }
+
+    @Test
+    void aLeaderFindsTheSubtopologyOfATopicInAnotherVersion() {
+        Inputs other = new Inputs("0:[]x[0-9]|y.* 1:[a, x1] 2:[b](");
+        assertThat(Stream.of("a", "x1", "x2", "yes", "b", "c")
+                        .map(topic -> other.partOf(topic).orElse(-1)))
+                .containsExactly(1, 1, 0, 0, 2, -1);
+        assertThat(other.topics()).containsExactlyInAnyOrder("a", "x1", "b");
     }
 
     private static ByteBuffer bytes(String text) {
