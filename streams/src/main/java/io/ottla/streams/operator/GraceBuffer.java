@@ -4,7 +4,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
-import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.RecordContext;
 import org.apache.kafka.streams.processor.api.Record;
 import org.apache.kafka.streams.state.KeyValueStore;
@@ -18,15 +17,12 @@ import org.apache.kafka.streams.state.KeyValueStore;
 final class GraceBuffer implements Consumer<Record<Object, Object>> {
     private final OperatorContext context;
     private final Consumer<Record<Object, Object>> join;
-    private final KeyValueStore<Bytes, byte[]> store;
-    private final ReleasedEntries released;
+
     private final long graceMs;
     private final Codec keys;
     private final Codec values;
     private long streamTime = -1;
-    /** No waiting record is older. Scans start here, so they skip the deletions of released records. */
-    private long oldest;
-
+    private final WaitingRows rows;
     private int sequence;
 
     GraceBuffer(
@@ -38,8 +34,8 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
             Codec values) {
         this.context = context;
         this.join = join;
-        this.store = context.api().getStateStore(store);
-        released = new ReleasedEntries(context, this.store);
+        KeyValueStore<Bytes, byte[]> bytes = context.api().getStateStore(store);
+        rows = new WaitingRows(bytes, new ReleasedEntries(context, bytes));
         this.graceMs = graceMs;
         this.keys = keys;
         this.values = values;
@@ -53,20 +49,13 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
             return;
         }
         streamTime = Math.max(streamTime, time);
-        KeyValue<Bytes, byte[]> added = add(record);
-        long due = streamTime - graceMs;
-        if (oldest <= due) {
-            oldest = Math.min(oldest, time);
-            try (var rows = store.range(GraceKey.before(oldest), GraceKey.before(due + 1))) {
-                rows.forEachRemaining(this::release);
-            }
-            oldest = due + 1;
-        } else if (time == due) {
-            release(added);
+        add(record);
+        if (streamTime >= graceMs) {
+            rows.releaseBefore(GraceKey.before(streamTime - graceMs + 1), this::release);
         }
     }
 
-    private KeyValue<Bytes, byte[]> add(Record<Object, Object> record) {
+    private void add(Record<Object, Object> record) {
         RecordContext source = Objects.requireNonNull(context.task().recordContext());
         byte[] key = Objects.requireNonNull(keys.write(source.headers(), record.key()));
         byte[] value =
@@ -75,19 +64,14 @@ final class GraceBuffer implements Consumer<Record<Object, Object>> {
         Bytes slot;
         do {
             slot = GraceKey.encode(record.timestamp(), key, ++sequence & Integer.MAX_VALUE);
-        } while (store.putIfAbsent(slot, value) != null);
-        return KeyValue.pair(slot, value);
+        } while (!rows.add(slot, value));
     }
 
-    private void release(KeyValue<Bytes, byte[]> row) {
-        if (released.contains(row.key)) {
-            return;
-        }
-        BufferedUpdate held = BufferedUpdate.decode(row.value);
+    private void release(Bytes slot, byte[] value) {
+        BufferedUpdate held = BufferedUpdate.decode(value);
         Headers headers = held.source().headers();
-        Object key = keys.read(headers, GraceKey.key(row.key));
+        Object key = keys.read(headers, GraceKey.key(slot));
         context.task()
                 .runWith(held.source(), () -> join.accept(held.toRecord(key, values.read(headers, held.value()))));
-        released.add(row.key);
     }
 }

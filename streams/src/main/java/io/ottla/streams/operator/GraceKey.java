@@ -15,6 +15,9 @@ final class GraceKey {
     private static final byte PREFIX = 0;
     private static final int KEY_OFFSET = Byte.BYTES + Long.BYTES;
 
+    /** Sorts behind all keys. */
+    static final Bytes END = Bytes.wrap(new byte[] {PREFIX + 1});
+
     private GraceKey() {}
 
     static Bytes encode(long timestamp, byte[] key, int sequence) {

@@ -41,4 +41,7 @@ public interface BuiltInStore extends StateStore {
 
     /** Commits, and applies later writes at once. */
     default void endTransactions() {}
+
+    /** Makes closing leave the files as a crash would. Call it only if a changelog can restore the rest. */
+    default void dropUnflushedWrites() {}
 }

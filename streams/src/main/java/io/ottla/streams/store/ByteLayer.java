@@ -46,6 +46,9 @@ interface ByteLayer {
 
     default void commitTransaction() {}
 
+    /** Makes closing leave the files as a crash would, if they may get uncommitted writes. */
+    default void dropUnflushedWrites() {}
+
     /** Adds the offset of the transaction's last changelog record to it, if the store must not get a record twice. */
     default void noteLastOffset(long offset) {}
 

@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import io.ottla.streams.store.Slots.Slot;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -12,7 +13,7 @@ import org.apache.kafka.streams.state.SessionStore;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in session store of bytes. Sessions expire by their end. */
-class ByteSessionStore extends SegmentedStore implements SessionStore<Bytes, byte[]> {
+class ByteSessionStore extends ExpiringStore implements SessionStore<Bytes, byte[]> {
 
     ByteSessionStore(String name, boolean persistent, long retentionMs) {
         super(name, persistent, retentionMs, true);

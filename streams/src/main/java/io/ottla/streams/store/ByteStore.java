@@ -2,9 +2,11 @@ package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
 
 /** The life cycle that all built-in byte stores share. */
@@ -78,6 +80,13 @@ abstract class ByteStore implements StateStore, ByteLayer {
         return transactional && CommittedReads.active() ? base : data;
     }
 
+    /** Opens an iterator that consists of several reads. At {@code READ_COMMITTED} they all see the same commit. */
+    <K> KeyValueIterator<K, byte[]> readTogether(Function<ByteReads, KeyValueIterator<K, byte[]>> open) {
+        return transactional && CommittedReads.active() && base instanceof RocksBytes files
+                ? files.atSnapshot(open)
+                : open.apply(data);
+    }
+
     @Override
     public void stage(Runnable writes) {
         if (spilled == null) {
@@ -118,6 +127,13 @@ abstract class ByteStore implements StateStore, ByteLayer {
     @Override
     public void commitTransaction() {
         exclusively(transaction::persist);
+    }
+
+    @Override
+    public void dropUnflushedWrites() {
+        if (open && !transactional && base instanceof RocksBytes files) {
+            files.skipFlushAtClose();
+        }
     }
 
     @Override

@@ -58,9 +58,10 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         return StoreLayout.Kind.VERSIONED;
     }
 
+    /** No record is too old. Compaction may have left only this one of its key, or the writer's stream time may have started anew. */
     @Override
     void restore(byte[] key, byte @Nullable [] value, long timestamp) {
-        put(Bytes.wrap(key), value, timestamp);
+        write(Bytes.wrap(key), value, timestamp);
     }
 
     /** A write that is replayed onto later ones can have another effect than at first. */
@@ -76,7 +77,8 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         return counter(LAST_OFFSET, -1);
     }
 
-    private boolean expired(long timestamp) {
+    /** Whether a write for this time is refused. */
+    boolean expired(long timestamp) {
         return timestamp < streamTime - historyMs;
     }
 
@@ -90,6 +92,10 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
             droppedExpired(timestamp);
             return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
         }
+        return write(key, value, timestamp);
+    }
+
+    private long write(Bytes key, byte @Nullable [] value, long timestamp) {
         streamTime = Math.max(streamTime, timestamp);
         if (++puts % PUTS_PER_SWEEP == 0) {
             sweep();
@@ -128,9 +134,7 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
     }
 
     private @Nullable KeyValue<byte[], byte[]> versionAt(Bytes key, long timestamp) {
-        try (var versions = notAfter(key, timestamp)) {
-            return versions.hasNext() ? versions.next() : null;
-        }
+        return readable().first(slot(key, timestamp), OrderedKeys.afterPrefix(VersionFormat.prefix(key)));
     }
 
     @Override

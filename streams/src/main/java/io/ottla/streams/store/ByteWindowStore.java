@@ -1,5 +1,6 @@
 package io.ottla.streams.store;
 
+import io.ottla.streams.store.Slots.Slot;
 import java.util.OptionalInt;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.utils.Bytes;
@@ -15,7 +16,7 @@ import org.apache.kafka.streams.state.WindowStoreIterator;
 import org.jspecify.annotations.Nullable;
 
 /** The built-in window store of bytes. */
-class ByteWindowStore extends SegmentedStore implements WindowStore<Bytes, byte[]> {
+class ByteWindowStore extends ExpiringStore implements WindowStore<Bytes, byte[]> {
 
     private static final long SEQUENCE = -2;
     private final StoreSuppliers.WindowShape shape;

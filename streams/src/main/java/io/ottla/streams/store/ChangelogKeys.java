@@ -27,10 +27,10 @@ final class ChangelogKeys {
                 .array();
     }
 
-    static SegmentedStore.Slot window(byte[] encoded) {
+    static Slots.Slot window(byte[] encoded) {
         int length = encoded.length - WINDOW_SUFFIX_BYTES;
         ByteBuffer suffix = ByteBuffer.wrap(encoded).position(length);
-        return new SegmentedStore.Slot(Bytes.wrap(Arrays.copyOf(encoded, length)), suffix.getLong(), suffix.getInt());
+        return new Slots.Slot(Bytes.wrap(Arrays.copyOf(encoded, length)), suffix.getLong(), suffix.getInt());
     }
 
     static byte[] ofSession(Windowed<Bytes> session) {
@@ -42,9 +42,9 @@ final class ChangelogKeys {
                 .array();
     }
 
-    static SegmentedStore.Slot session(byte[] encoded) {
+    static Slots.Slot session(byte[] encoded) {
         int length = encoded.length - SESSION_SUFFIX_BYTES;
         ByteBuffer suffix = ByteBuffer.wrap(encoded).position(length);
-        return new SegmentedStore.Slot(Bytes.wrap(Arrays.copyOf(encoded, length)), suffix.getLong(), suffix.getLong());
+        return new Slots.Slot(Bytes.wrap(Arrays.copyOf(encoded, length)), suffix.getLong(), suffix.getLong());
     }
 }

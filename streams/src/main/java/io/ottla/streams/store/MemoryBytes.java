@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -54,13 +55,13 @@ final class MemoryBytes implements SortedBytes {
 
     @Override
     public synchronized void put(byte[] key, byte @Nullable [] value) {
-        if (!scans.isEmpty() && entries.containsKey(key) == (value == null)) {
-            scans.forEach(scan -> scan.beforeChange(key, value != null));
+        if (!scans.isEmpty()) {
+            scans.forEach(scan -> scan.beforeChange(key));
         }
-        if (value == null) {
-            entries.remove(key);
-        } else {
+        if (value != null) {
             entries.put(key, value);
+        } else if (entries.remove(key) != null && !scans.isEmpty()) {
+            scans.forEach(scan -> scan.afterDeletion(key));
         }
         recordUse(key);
     }
@@ -95,7 +96,8 @@ final class MemoryBytes implements SortedBytes {
         MemoryScan scan = new MemoryScan(
                 reverse ? range.descendingMap() : range,
                 key -> Arrays.compareUnsigned(key, from) >= 0
-                        && (until == null || Arrays.compareUnsigned(key, until) < 0));
+                        && (until == null || Arrays.compareUnsigned(key, until) < 0),
+                CommittedReads.active());
         scans.add(scan);
         return new Cursor<byte[], byte[]>(
                 () -> {
@@ -112,7 +114,13 @@ final class MemoryBytes implements SortedBytes {
 
     @Override
     public void deleteRange(byte[] from, byte[] until) {
-        entries.subMap(from, until).clear();
+        List.copyOf(entries.subMap(from, until).keySet()).forEach(key -> put(key, null));
+    }
+
+    /** No scan begins in the middle of it. */
+    @Override
+    public synchronized void batch(Runnable writes) {
+        writes.run();
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.apache.kafka.streams.KeyValue;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.DirectSlice;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
 
 /**
  * Reads single keys through native buffers. RocksDB's call for arrays throws and catches a C++ exception for each absent
@@ -14,10 +18,21 @@ final class PointReads {
     private static final int KEY_BYTES = 256;
     private static final int VALUE_BYTES = 2048;
 
+    private static final byte[] ZEROS = new byte[KEY_BYTES];
+
     private final ByteBuffer keys = ByteBuffer.allocateDirect(KEY_BYTES);
     private final ByteBuffer values = ByteBuffer.allocateDirect(VALUE_BYTES);
     private final ReadOptions options = new ReadOptions();
     private final RocksDB db;
+
+    /** The upper bound of {@link #iterator}, filled up with zeros. RocksDB reads it anew at each seek. */
+    private final ByteBuffer bound = ByteBuffer.allocateDirect(KEY_BYTES);
+
+    private final DirectSlice boundSlice = new DirectSlice(bound, KEY_BYTES);
+    private final ReadOptions bounded = new ReadOptions().setIterateUpperBound(boundSlice);
+
+    /** Serves all calls of {@link #first}, because opening an iterator costs more than a seek. */
+    private @Nullable RocksIterator iterator;
 
     /** While the values do not fit the buffer, trying it first would read each twice. */
     private boolean lastWasLarge;
@@ -43,7 +58,40 @@ final class PointReads {
         return value;
     }
 
+    /** Whether {@link #first} takes this end of a range. */
+    static boolean fits(byte @Nullable [] until) {
+        return until != null && until.length <= KEY_BYTES;
+    }
+
+    @Nullable
+    KeyValue<byte[], byte[]> first(byte[] from, byte[] until) throws RocksDBException {
+        bound.put(0, ZEROS).put(0, until);
+        if (iterator == null) {
+            iterator = db.newIterator(bounded);
+        } else {
+            iterator.refresh();
+        }
+        iterator.seek(from);
+        if (!iterator.isValid()) {
+            iterator.status();
+            return null;
+        }
+        byte[] key = iterator.key();
+        return Arrays.compareUnsigned(key, until) < 0 ? KeyValue.pair(key, iterator.value()) : null;
+    }
+
+    /** Call at each flush. The iterator keeps the write buffers and files that it has last seen. */
+    void releaseIterator() {
+        if (iterator != null) {
+            iterator.close();
+            iterator = null;
+        }
+    }
+
     void close() {
+        releaseIterator();
+        bounded.close();
+        boundSlice.close();
         options.close();
     }
 }

@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.KeyValue;
@@ -21,9 +23,11 @@ import org.apache.kafka.streams.state.KeyValueIterator;
 import org.apache.kafka.streams.state.RocksDBConfigSetter;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,7 @@ final class RocksBytes implements SortedBytes {
     private static final int REPORT_EVERY_BYTES = 32 << 10;
 
     private final Set<RocksScan> scans = new HashSet<>();
+    private final Set<Snapshot> snapshots = new HashSet<>();
     private final ArrayDeque<Runnable> releases = new ArrayDeque<>();
     private @Nullable Handles handles;
     private @Nullable WriteBatch batch;
@@ -175,6 +180,17 @@ final class RocksBytes implements SortedBytes {
     }
 
     @Override
+    public synchronized @Nullable KeyValue<byte[], byte[]> first(byte[] from, byte @Nullable [] until) {
+        try {
+            return PointReads.fits(until)
+                    ? requireOpen().reads().first(from, Objects.requireNonNull(until))
+                    : SortedBytes.super.first(from, until);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
     public void put(byte[] key, byte @Nullable [] value) {
         boolean grown = write(key, value);
         RocksMemory memory = budget;
@@ -225,6 +241,7 @@ final class RocksBytes implements SortedBytes {
             if (actual < estimate / 2) {
                 setBuffered(actual);
             } else {
+                handles.reads().releaseIterator();
                 handles.db().flush(options.setWaitForFlush(false));
             }
         } catch (RocksDBException e) {
@@ -240,8 +257,16 @@ final class RocksBytes implements SortedBytes {
 
     @Override
     public KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
+        return scan(null, from, until, reverse);
+    }
+
+    private KeyValueIterator<byte[], byte[]> scan(
+            @Nullable Snapshot snapshot, byte[] from, byte @Nullable [] until, boolean reverse) {
         return call(open -> {
-            RocksScan scan = new RocksScan(open.db(), from, until, reverse);
+            if (snapshot != null && !snapshots.contains(snapshot)) {
+                throw closedDuringIteration();
+            }
+            RocksScan scan = new RocksScan(open.db(), snapshot, from, until, reverse);
             scans.add(scan);
             return new Cursor<byte[], byte[]>(() -> next(scan), () -> release(scan));
         });
@@ -249,7 +274,7 @@ final class RocksBytes implements SortedBytes {
 
     private synchronized @Nullable KeyValue<byte[], byte[]> next(RocksScan scan) {
         if (!scans.contains(scan)) {
-            throw new InvalidStateStoreException("The store in " + directory + " was closed during the iteration");
+            throw closedDuringIteration();
         }
         try {
             return scan.next();
@@ -261,6 +286,43 @@ final class RocksBytes implements SortedBytes {
     private synchronized void release(RocksScan scan) {
         if (scans.remove(scan)) {
             scan.close();
+        }
+    }
+
+    private InvalidStateStoreException closedDuringIteration() {
+        return new InvalidStateStoreException("The store in " + directory + " was closed during the iteration");
+    }
+
+    /** Opens an iterator whose reads all see the entries as they are now. */
+    <K> KeyValueIterator<K, byte[]> atSnapshot(Function<ByteReads, KeyValueIterator<K, byte[]>> read) {
+        Snapshot snapshot = call(open -> {
+            Snapshot taken = open.db().getSnapshot();
+            snapshots.add(taken);
+            return taken;
+        });
+        KeyValueIterator<K, byte[]> entries = read.apply(new ByteReads() {
+            @Override
+            public byte @Nullable [] get(byte[] key) {
+                return Cursor.drain(scan(key, OrderedKeys.after(key), false)).stream()
+                        .findAny()
+                        .map(entry -> entry.value)
+                        .orElse(null);
+            }
+
+            @Override
+            public KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse) {
+                return RocksBytes.this.scan(snapshot, from, until, reverse);
+            }
+        });
+        return new Cursor<K, byte[]>(() -> entries.hasNext() ? entries.next() : null, () -> {
+            entries.close();
+            release(snapshot);
+        });
+    }
+
+    private synchronized void release(Snapshot snapshot) {
+        if (snapshots.remove(snapshot)) {
+            requireOpen().db().releaseSnapshot(snapshot);
         }
     }
 
@@ -309,6 +371,7 @@ final class RocksBytes implements SortedBytes {
     @Override
     public void flush() {
         call(open -> {
+            open.reads().releaseIterator();
             try (FlushOptions options = new FlushOptions()) {
                 open.db().flush(options.setWaitForFlush(true));
             }
@@ -317,8 +380,19 @@ final class RocksBytes implements SortedBytes {
         });
     }
 
+    void skipFlushAtClose() {
+        call(open -> {
+            open.db()
+                    .setDBOptions(MutableDBOptions.builder()
+                            .setAvoidFlushDuringShutdown(true)
+                            .build());
+            return open;
+        });
+    }
+
     @Override
     public synchronized void close() {
+        List.copyOf(snapshots).forEach(this::release);
         handles = null;
         budget = null;
         setBuffered(0);

@@ -9,6 +9,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /** A native iterator with its bounds. {@link RocksBytes} guards it with its lock. */
 final class RocksScan {
@@ -17,7 +18,7 @@ final class RocksScan {
     private final RocksIterator iterator;
     private final boolean reverse;
 
-    RocksScan(RocksDB db, byte[] from, byte @Nullable [] until, boolean reverse) {
+    RocksScan(RocksDB db, @Nullable Snapshot snapshot, byte[] from, byte @Nullable [] until, boolean reverse) {
         this.reverse = reverse;
         bounds.add(new Slice(from));
         options.setIterateLowerBound(bounds.get(0));
@@ -25,7 +26,7 @@ final class RocksScan {
             bounds.add(new Slice(until));
             options.setIterateUpperBound(bounds.get(1));
         }
-        iterator = db.newIterator(options);
+        iterator = db.newIterator(options.setSnapshot(snapshot));
         if (reverse) {
             iterator.seekToLast();
         } else {

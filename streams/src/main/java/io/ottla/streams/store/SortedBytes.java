@@ -2,21 +2,23 @@ package io.ottla.streams.store;
 
 import io.ottla.streams.metrics.MetricGroup;
 import java.util.function.Consumer;
+import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.StateStoreContext;
-import org.apache.kafka.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
 
 /** A thread-safe sorted map of bytes, on which every built-in store rests. */
-interface SortedBytes {
+interface SortedBytes extends ByteReads {
     default void open(String name, StateStoreContext context, StoreLayout layout) {}
-
-    byte @Nullable [] get(byte[] key);
 
     /** A null value deletes. */
     void put(byte[] key, byte @Nullable [] value);
 
-    /** From {@code from}, included, to the larger {@code until}, excluded; null is no limit. */
-    KeyValueIterator<byte[], byte[]> scan(byte[] from, byte @Nullable [] until, boolean reverse);
+    /** The first entry of a range, or null. */
+    default @Nullable KeyValue<byte[], byte[]> first(byte[] from, byte @Nullable [] until) {
+        try (var entries = scan(from, until, false)) {
+            return entries.hasNext() ? entries.next() : null;
+        }
+    }
 
     void deleteRange(byte[] from, byte[] until);
 

@@ -125,7 +125,10 @@ final class StagedBytes implements SortedBytes {
 
     @Override
     public synchronized void put(byte[] key, byte @Nullable [] value) {
-        if (staging || holding) {
+        if (holding && value == null && !persistent() && below.get(key) == null) {
+            // A session moves with each record, and later scans of its key would pass all its deletions.
+            remove(key);
+        } else if (staging || holding) {
             replace(key, Optional.ofNullable(value));
         } else {
             below.put(key, value);
@@ -178,6 +181,13 @@ final class StagedBytes implements SortedBytes {
         StagedScan scan = new StagedScan(reverse ? range.descendingMap() : range, stored);
         scans.add(scan);
         return new Cursor<byte[], byte[]>(() -> next(scan), () -> release(scan));
+    }
+
+    @Override
+    public synchronized @Nullable KeyValue<byte[], byte[]> first(byte[] from, byte @Nullable [] until) {
+        boolean untouched =
+                bytes == 0 || (deletedRanges.isEmpty() && between(from, until).isEmpty());
+        return untouched ? below.first(from, until) : SortedBytes.super.first(from, until);
     }
 
     private synchronized @Nullable KeyValue<byte[], byte[]> next(StagedScan scan) {
@@ -233,9 +243,14 @@ final class StagedBytes implements SortedBytes {
         return below.persistent();
     }
 
+    /** On the heap a batch saves nothing, and it would take the two locks in the wrong order. */
     @Override
     public void batch(Runnable writes) {
-        below.batch(writes);
+        if (persistent()) {
+            below.batch(writes);
+        } else {
+            writes.run();
+        }
     }
 
     @Override

@@ -63,13 +63,13 @@ public final class StoreReader {
     /** Decodes a record of the store's changelog. This also works after the store has closed. */
     public Row change(byte[] key, byte @Nullable [] value, long timestamp) {
         if (store instanceof TypedWindowStore<?, ?> windows) {
-            SegmentedStore.Slot slot = ChangelogKeys.window(key);
+            Slots.Slot slot = ChangelogKeys.window(key);
             Window window = ByteWindowStore.windowed(slot.key(), slot.time(), windows.shape.windowSize())
                     .window();
             return new Row(slot.key(), window, wrap(value), timestamp);
         }
         if (store instanceof TypedSessionStore<?, ?>) {
-            SegmentedStore.Slot slot = ChangelogKeys.session(key);
+            Slots.Slot slot = ChangelogKeys.session(key);
             return new Row(slot.key(), new SessionWindow(slot.second(), slot.time()), wrap(value), timestamp);
         }
         return new Row(Bytes.wrap(key), null, wrap(value), timestamp);

@@ -126,7 +126,7 @@ public final class StoreSuppliers {
 
         @Override
         default long segmentIntervalMs() {
-            return SegmentedStore.segmentMs(shape().persistent(), shape().retentionMs());
+            return ExpiringStore.segmentMs(shape().persistent(), shape().retentionMs());
         }
 
         @Override
@@ -166,7 +166,7 @@ public final class StoreSuppliers {
 
         @Override
         public long segmentIntervalMs() {
-            return SegmentedStore.segmentMs(persistent, retentionPeriod);
+            return ExpiringStore.segmentMs(persistent, retentionPeriod);
         }
 
         @Override
@@ -185,7 +185,7 @@ public final class StoreSuppliers {
 
         @Override
         public long segmentIntervalMs() {
-            return SegmentedStore.segmentMs(true, retentionPeriod);
+            return ExpiringStore.segmentMs(true, retentionPeriod);
         }
 
         @Override

@@ -13,7 +13,7 @@ import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
 
 /**
- * Lists the entries of a {@link SegmentedStore} on disk by their time. A segment is indexed when it is first read in that order, so
+ * Lists the entries of a store with {@link Segments} by their time. A segment is indexed when it is first read in that order, so
  * other stores pay nothing. The index is dropped whenever the store opens, because an earlier release may have written meanwhile.
  * A segment with few times, as of long windows, needs no index: it is read once for each.
  * The index may name entries that are gone, so it needs no part in transactions.
@@ -69,7 +69,7 @@ final class TimeIndex {
 
     /** Call before the first entry of a segment is written. */
     synchronized void begun(long segment) {
-        if (!sessions && files.persistent()) {
+        if (!sessions) {
             fewTimes.put(segment, new TreeSet<>());
         }
     }
@@ -139,14 +139,25 @@ final class TimeIndex {
         // Entries only move down, so none is missed in this order. Queries still see those that a transaction has
         // deleted.
         entries.forEachWaitingKey(prefix, until, this::add);
-        try (var all = files.scan(prefix, until, false)) {
-            all.forEachRemaining(entry -> add(entry.key));
-        }
+        include(files, segment);
         synchronized (this) {
             if (followed.contains(segment)) {
                 complete.add(segment);
             }
         }
+    }
+
+    /** Lists the entries that these bytes have in a segment. */
+    void include(ByteReads source, long segment) {
+        byte[] prefix = OrderedKeys.bytesOf(segment);
+        try (var all = source.scan(prefix, OrderedKeys.afterPrefix(prefix), false)) {
+            all.forEachRemaining(entry -> add(entry.key));
+        }
+    }
+
+    /** The segments whose entries are all listed. */
+    synchronized Set<Long> completeSegments() {
+        return Set.copyOf(complete);
     }
 
     private void add(byte[] key) {

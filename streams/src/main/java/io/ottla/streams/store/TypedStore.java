@@ -343,6 +343,11 @@ abstract class TypedStore<S extends StateStore, K> implements BuiltInStore {
     }
 
     @Override
+    public void dropUnflushedWrites() {
+        layer.dropUnflushedWrites();
+    }
+
+    @Override
     public void endTransactions() {
         commitTransaction();
         layer.setTransactional(false);

@@ -40,7 +40,9 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
         long began = meters.start();
         long validTo = inner.put(raw, rawValue, timestamp);
         written(headers);
-        logVersion(raw, rawValue, timestamp, validTo != PUT_RETURN_CODE_VALID_TO_UNDEFINED);
+        if (validTo != PUT_RETURN_CODE_NOT_PUT) {
+            logVersion(raw, rawValue, timestamp, validTo != PUT_RETURN_CODE_VALID_TO_UNDEFINED);
+        }
         meters.stop("put", began);
 
         return validTo;
@@ -53,13 +55,18 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
         long began = meters.start();
         byte[] old = inner.delete(raw, timestamp);
         written(headers);
-        logVersion(raw, null, timestamp, true);
+        if (!(inner instanceof ByteVersionedStore builtIn && builtIn.expired(timestamp))) {
+            logVersion(raw, null, timestamp, true);
+        }
         meters.stop("delete", began);
 
         return version(old);
     }
 
-    /** Compaction keeps the last record of a key, so the newest version is logged again behind an older one. */
+    /**
+     * Compaction keeps the last record of a key. So a write that the store has refused is not logged, and the newest version is logged
+     * again behind an older one.
+     */
     private void logVersion(Bytes key, byte @Nullable [] value, long timestamp, boolean mayBeOlder) {
         log(key.get(), value, timestamp, null);
         if (!mayBeOlder) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.streams.processor.StateStore;
 
-/** The transactions of a task's stores (KIP-892). Without {@code enable.transactional.statestores} it does nothing. */
+/** The transactions of a task's stores (KIP-892). Without {@code enable.transactional.statestores} only {@link #rollBack} has an effect. */
 public final class StoreTransactions {
     private final TaskContext context;
     private final boolean enabled;
@@ -35,6 +35,18 @@ public final class StoreTransactions {
     /** Commits, and lets later writes through, such as those of a restore. */
     public void end() {
         context.builtIn.forEach(BuiltInStore::endTransactions);
+    }
+
+    /**
+     * Call it before a task closes without its commit. A write that reached the files but not the changelog might never be logged: a
+     * replay does not delete again what is gone.
+     */
+    public void rollBack() {
+        context.unwrapped.forEach((name, store) -> {
+            if (context.changelogTopic(name) != null) {
+                store.dropUnflushedWrites();
+            }
+        });
     }
 
     /** Names the last changelog record of a store's transaction, before that is applied. */

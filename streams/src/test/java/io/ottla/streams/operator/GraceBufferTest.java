@@ -5,19 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.streams.task.RunningTask;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Joined;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.VersionedKeyValueStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
@@ -75,6 +82,65 @@ class GraceBufferTest {
     }
 
     @Test
+    void aRefusedWriteIsNotLogged() {
+        try (var task = join(0)) {
+            long later = Duration.ofDays(2).toMillis();
+            task.pipe("table", "k", "row", 10);
+            task.pipe("table", "other", "row", later);
+            task.pipe("table", "k", "again", 10);
+            assertThat(task.<VersionedKeyValueStore<String, String>>store("t").delete("k", 20))
+                    .isNull();
+            assertThat(task.sentTo("-t-changelog"))
+                    .extracting(ProducerRecord::timestamp)
+                    .containsExactly(10L, later);
+        }
+    }
+
+    /** Kafka's library and earlier releases log a refused write, and compaction then leaves only that one. */
+    @Test
+    void aRestoreKeepsARowThatIsOlderThanTheHistory() {
+        try (var task = join(0)) {
+            long later = Duration.ofDays(2).toMillis();
+            task.restore(
+                    "t",
+                    List.of(
+                            new ProducerRecord<>("t", 0, later, Utils.utf8("other"), Utils.utf8("row")),
+                            new ProducerRecord<>("t", 0, 10L, Utils.utf8("k"), Utils.utf8("old"))));
+            task.pipe("in", "k", "v", later);
+            assertThat(task.output()).containsExactly("k=v+old");
+        }
+    }
+
+    /** Far more bytes wait than the heap holds of them, and some records are larger than that. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void recordsLeaveOnceAndInTimeOrderFromALargeBuffer(int seed) {
+        Random random = new Random(seed);
+        NavigableMap<String, Long> waiting = new TreeMap<>();
+        List<String> expected = new ArrayList<>();
+        long streamTime = 0;
+        try (var task = join(300)) {
+            for (int i = 0; i < 2000; i++) {
+                long time = 10_000 + i + (random.nextInt(200) == 0 ? 400 : -random.nextInt(350));
+                String key = time + "-" + (10_000 + i);
+                key = "0".repeat(12 - key.length()) + key;
+                task.pipe("in", key, "v".repeat(random.nextInt(100) == 0 ? 200_000 : random.nextInt(2000)), time);
+                streamTime = Math.max(streamTime, time);
+                waiting.put(key, time);
+                while (!waiting.isEmpty() && waiting.firstEntry().getValue() <= streamTime - 300) {
+                    expected.add(waiting.pollFirstEntry().getKey());
+                }
+                if (random.nextInt(300) == 0) {
+                    task.commit();
+                }
+            }
+            assertThat(task.sentTo("out"))
+                    .extracting(record -> Utils.utf8(record.key()))
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
     void theChangelogHasTheTimeOfSending() {
         try (var task = join(10)) {
             task.pipe("in", "k", "v", 20);
@@ -91,11 +157,16 @@ class GraceBufferTest {
             // The counters belong to the thread, so any database shows them.
             counters.setPerfLevel(PerfLevel.ENABLE_COUNT);
             counters.getPerfContext().reset();
+            task.pipe("table", "k", "row", 0);
             IntStream.range(0, 4000).forEach(time -> task.pipe("in", "k", "v", time / 2));
             long skipped = counters.getPerfContext().getInternalDeleteSkippedCount();
+            long seeks = counters.getPerfContext().getSeekOnMemtableCount();
             counters.setPerfLevel(PerfLevel.DISABLE);
             assertThat(task.output()).hasSize(3980);
             assertThat(skipped).isLessThan(4000);
+            assertThat(seeks)
+                    .as("seeks: one in the table for each record, and few in the buffer")
+                    .isLessThan(4100);
         }
     }
 }

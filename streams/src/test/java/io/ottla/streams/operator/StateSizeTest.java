@@ -3,17 +3,23 @@ package io.ottla.streams.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.task.RunningTask;
+import io.ottla.streams.testing.LocalHost;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.Topology;
+import org.apache.kafka.streams.TopologyConfig;
 import org.apache.kafka.streams.TopologyDescription;
 import org.apache.kafka.streams.kstream.EmitStrategy;
 import org.apache.kafka.streams.kstream.JoinWindows;
@@ -24,15 +30,17 @@ import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.SlidingWindows;
 import org.apache.kafka.streams.kstream.Suppressed;
 import org.apache.kafka.streams.kstream.TimeWindows;
+import org.apache.kafka.streams.state.BuiltInDslStoreSuppliers;
 import org.apache.kafka.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rocksdb.RocksDBException;
 
-/** With ten times the state, an operator reads no more for a record and holds no more heap. */
+/** With ten times the state or the history, an operator reads no more for a record and holds no more heap. */
 @Isolated
 @Tag("system")
 @Tag("part:streams")
@@ -119,10 +127,13 @@ class StateSizeTest {
             this.wiring = wiring;
         }
 
-        StreamsBuilder topology() {
-            StreamsBuilder builder = new StreamsBuilder();
+        Topology topology(Map<String, Object> settings) {
+            Properties all = new Properties();
+            all.putAll(settings);
+            all.put("application.id", "app");
+            StreamsBuilder builder = new StreamsBuilder(new TopologyConfig(LocalHost.config(all)));
             wiring.accept(builder.stream("in"), builder);
-            return builder;
+            return builder.build();
         }
     }
 
@@ -143,7 +154,7 @@ class StateSizeTest {
     /** The probes come an hour after the first key, so each closes at most the window of one key. */
     private Cost cost(Operator operator, int keys) throws RocksDBException {
         try (StoreCosts costs = new StoreCosts(folder.resolve("counters" + keys));
-                Tasks tasks = new Tasks(operator.topology().build(), folder.resolve("tasks" + keys))) {
+                Tasks tasks = new Tasks(operator.topology(SETTINGS), folder.resolve("tasks" + keys), SETTINGS)) {
             tasks.feed(keys, START_MS);
             tasks.commit();
             long heapBytes = StoreCosts.liveHeap();
@@ -153,12 +164,67 @@ class StateSizeTest {
         }
     }
 
+    /**
+     * Twenty keys have one window or session each, however many records have come. In memory, the measure of work is what a record
+     * allocates.
+     */
+    @ParameterizedTest
+    @CsvSource({"TUMBLING, false", "SESSION, false", "SESSION_FINAL, false", "SESSION, true"})
+    void aRecordCostsTheSameInMemoryAfterTenTimesTheHistory(Operator operator, boolean transactional) {
+        Map<String, Object> settings = inMemory(Map.of("enable.transactional.statestores", transactional));
+        try (RunningTask task = RunningTask.start(operator.topology(settings), "in", folder, settings)) {
+            int[] fed = {0};
+            IntFunction<Cost> after = records -> {
+                Runnable next = () -> {
+                    task.pipe("in", "key-" + fed[0] % 20, "value", START_MS + fed[0]++);
+                    task.sent.clear();
+                };
+                while (fed[0] < records) {
+                    next.run();
+                }
+                return new Cost(
+                        StoreCosts.bytesAllocatedBy(
+                                        () -> IntStream.range(0, PROBES).forEach(probe -> next.run()))
+                                / PROBES,
+                        StoreCosts.liveHeap());
+            };
+            Cost early = after.apply(1_000);
+            Cost late = after.apply(10_000);
+            assertThat(late.bytesRead()).as("bytes allocated for a record").isLessThanOrEqualTo(2 * early.bytesRead());
+            assertThat(late.heapBytes() - early.heapBytes()).as("live heap").isLessThan(9_000L * HEAP_BYTES_PER_KEY);
+        }
+    }
+
+    /** Each key has its own time, so a read that went by time would pass all other keys. */
+    @ParameterizedTest
+    @EnumSource(names = {"TUMBLING", "SLIDING", "SESSION", "SESSION_FINAL", "STREAM_JOIN"})
+    void aRecordCostsTheSameInMemoryWithTenTimesTheKeys(Operator operator) {
+        LongUnaryOperator cost = keys -> {
+            Map<String, Object> settings = inMemory(Map.of());
+            try (Tasks tasks = new Tasks(operator.topology(settings), folder, settings)) {
+                tasks.feed((int) keys, START_MS);
+                tasks.commit();
+                return StoreCosts.bytesAllocatedBy(() -> tasks.feed(PROBES, START_MS + keys)) / PROBES;
+            }
+        };
+        long few = cost.applyAsLong(300);
+        assertThat(cost.applyAsLong(3_000)).as("bytes allocated for a record").isLessThanOrEqualTo(2 * few);
+    }
+
+    private static Map<String, Object> inMemory(Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(SETTINGS);
+        settings.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+        settings.put("statestore.cache.max.bytes", 0L);
+        settings.putAll(more);
+        return settings;
+    }
+
     /** A task for each sub-topology. What one sends to the input of another is processed at once. */
     private static final class Tasks implements AutoCloseable {
         private final Map<String, RunningTask> byInput = new HashMap<>();
         private final List<RunningTask> all = new ArrayList<>();
 
-        Tasks(Topology topology, Path folder) {
+        Tasks(Topology topology, Path folder, Map<String, Object> settings) {
             for (var part : topology.describe().subtopologies()) {
                 List<String> inputs = part.nodes().stream()
                         .flatMap(node -> node instanceof TopologyDescription.Source source
@@ -166,7 +232,7 @@ class StateSizeTest {
                                 : Stream.empty())
                         .map(topic -> INPUTS.contains(topic) ? topic : "app-" + topic)
                         .toList();
-                RunningTask task = RunningTask.start(topology, inputs.get(0), folder.resolve("" + part.id()), SETTINGS);
+                RunningTask task = RunningTask.start(topology, inputs.get(0), folder.resolve("" + part.id()), settings);
                 all.add(task);
                 inputs.forEach(input -> byInput.put(input, task));
             }

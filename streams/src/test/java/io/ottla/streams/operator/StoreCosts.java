@@ -34,6 +34,14 @@ final class StoreCosts implements AutoCloseable {
                 + SKIPPED_BYTES * (counters.getInternalKeySkippedCount() + counters.getInternalDeleteSkippedCount());
     }
 
+    /** What the calling thread allocates on the heap. */
+    static long bytesAllocatedBy(Runnable work) {
+        var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        work.run();
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+
     static long liveHeap() {
         return LongStream.generate(StoreCosts::heapAfterCollection)
                 .limit(COLLECTIONS)

@@ -3,6 +3,7 @@ package io.ottla.streams.oracle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,11 +37,16 @@ import org.apache.kafka.streams.kstream.Windowed;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.Stores;
+import org.apache.kafka.streams.state.VersionedBytesStoreSupplier;
 
 /** Generates a topology from a seed, using only the public API. */
 final class RandomTopology {
     final StreamsBuilder builder;
     final List<String> topics = new ArrayList<>();
+
+    /** The history of each versioned store in milliseconds, by its changelog. */
+    final Map<String, Long> histories = new HashMap<>();
+
     private int stores;
     private int names;
     private final Random random;
@@ -173,9 +179,8 @@ final class RandomTopology {
 
     private KTable<String, String> table(int depth) {
         if (depth == 0) {
-            Materialized<String, String, KeyValueStore<Bytes, byte[]>> store = random.nextInt(30) == 0
-                    ? Materialized.as(Stores.persistentVersionedKeyValueStore("s" + stores++, span()))
-                    : store();
+            Materialized<String, String, KeyValueStore<Bytes, byte[]>> store =
+                    random.nextInt(30) == 0 ? Materialized.as(versioned(span())) : store();
             return builder.table(topic(), store);
         }
         int next = depth - 1;
@@ -271,8 +276,14 @@ final class RandomTopology {
     private KStream<String, String> delayedJoin(KStream<String, String> input) {
         ValueJoiner<String, String, String> join = RandomTopology::both;
         Materialized<String, String, KeyValueStore<Bytes, byte[]>> store =
-                Materialized.as(Stores.persistentVersionedKeyValueStore("s" + stores++, Duration.ofMillis(30)));
+                Materialized.as(versioned(Duration.ofMillis(30)));
         KTable<String, String> table = builder.table(topic(), store);
         return input.join(table, join, Joined.<String, String, String>as(name()).withGracePeriod(span()));
+    }
+
+    private VersionedBytesStoreSupplier versioned(Duration history) {
+        String name = "s" + stores++;
+        histories.put("app-" + name + "-changelog", history.toMillis());
+        return Stores.persistentVersionedKeyValueStore(name, history);
     }
 }

@@ -83,7 +83,8 @@ public final class Scenario {
         Deserializer<String> hex =
                 (topic, bytes) -> bytes == null ? null : HexFormat.of().formatHex(bytes);
         try (var driver = new TopologyTestDriver(topology, settings, Instant.EPOCH)) {
-            SentPartitions partitions = new SentPartitions(driver);
+            SentPartitions partitions = new SentPartitions(driver, new VersionedChanges(generator.histories));
+            VersionedChanges changes = new VersionedChanges(generator.histories);
             for (int i = 0; i < 30; i++) {
                 String input = generator.topics.get(random.nextInt(generator.topics.size()));
                 String key = random.nextInt(15) == 0 ? null : "k" + random.nextInt(3);
@@ -101,7 +102,7 @@ public final class Scenario {
                     Deserializer<String> reader =
                             topic.equals("out") ? Serdes.String().deserializer() : hex;
                     driver.createOutputTopic(topic, reader, reader).readRecordsToList().stream()
-                            .filter(record -> !isLoggedAgain(record.headers()))
+                            .filter(record -> changes.isInBoth(topic, record.timestamp(), record.headers()))
                             .forEach(record -> seen.add(describe(topic, record)));
                 }
             }
@@ -114,11 +115,6 @@ public final class Scenario {
             });
         }
         return String.join("\n", seen);
-    }
-
-    /** Only Ottla logs the newest version of a key again behind a late one. */
-    static boolean isLoggedAgain(Headers headers) {
-        return headers.lastHeader("ottla.again") != null;
     }
 
     /**

@@ -20,7 +20,14 @@ final class SentPartitions {
     private static final int PARTITIONS = 4;
     private final Map<String, List<Integer>> byTopic = new TreeMap<>();
 
+    private final VersionedChanges changes;
+
     SentPartitions(TopologyTestDriver driver) {
+        this(driver, new VersionedChanges(Map.of()));
+    }
+
+    SentPartitions(TopologyTestDriver driver, VersionedChanges changes) {
+        this.changes = changes;
         try {
             if (Arrays.stream(TopologyTestDriver.class.getDeclaredFields())
                     .noneMatch(field -> field.getName().equals("host"))) {
@@ -66,7 +73,7 @@ final class SentPartitions {
 
     /** The producer hashes the key of a record without a partition. Without a key too, any partition will do: -1. */
     private void note(ProducerRecord<?, ?> record) {
-        if (Scenario.isLoggedAgain(record.headers())) {
+        if (!changes.isInBoth(record.topic(), record.timestamp(), record.headers())) {
             return;
         }
         int hashed = record.key() instanceof byte[] key ? Utils.toPositive(Utils.murmur2(key)) % PARTITIONS : -1;

@@ -47,7 +47,10 @@ class HeldWritesTest {
     private void put(byte key, Byte value) {
         held.put(new byte[] {key}, bytes(value));
         written.compute(key, (same, old) -> value);
-        assertThat(held.stagedBytes()).isPositive();
+        // Deleting a key that was never committed leaves nothing to hand down.
+        if (value != null || committed.containsKey(key)) {
+            assertThat(held.stagedBytes()).isPositive();
+        }
     }
 
     private void deleteRange(byte from, byte until) {

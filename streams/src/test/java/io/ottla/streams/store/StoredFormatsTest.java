@@ -45,11 +45,11 @@ class StoredFormatsTest {
     void changelogKeys() {
         byte[] window = hex("6b00 0000000000000005 00000002");
         assertThat(ChangelogKeys.ofWindow(KEY, 5, 2)).isEqualTo(window);
-        assertThat(ChangelogKeys.window(window)).isEqualTo(new SegmentedStore.Slot(KEY, 5, 2));
+        assertThat(ChangelogKeys.window(window)).isEqualTo(new Slots.Slot(KEY, 5, 2));
         byte[] session = hex("6b00 0000000000000005 0000000000000003");
         assertThat(ChangelogKeys.ofSession(new Windowed<>(KEY, new SessionWindow(3, 5))))
                 .isEqualTo(session);
-        assertThat(ChangelogKeys.session(session)).isEqualTo(new SegmentedStore.Slot(KEY, 5, 3));
+        assertThat(ChangelogKeys.session(session)).isEqualTo(new Slots.Slot(KEY, 5, 3));
     }
 
     @Test

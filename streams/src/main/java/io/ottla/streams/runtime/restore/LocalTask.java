@@ -412,6 +412,9 @@ public final class LocalTask implements TaskHost {
         phase = Phase.CLOSED;
         sending = false;
         if (core != null) {
+            if (hasUncommittedChanges()) {
+                Utils.closeQuietly(core().transactions()::rollBack, "the transactions of task " + id);
+            }
             Utils.closeQuietly(core()::close, "task " + id);
         }
     }
