@@ -24,7 +24,7 @@ public final class StreamsBench implements AutoCloseable {
     /** Throughput, CPU and memory of warm JVMs, and their time to restore. */
     public static void speed(Run run) throws Exception {
         List<String> workloads =
-                run.workloads("map", "count", "window", "join", "join-grace", "stores", Topologies.RESTORE);
+                run.workloads("map", "count", "window", "sessions", "join", "join-grace", "stores", Topologies.RESTORE);
         long backlog = run.size(1_200_000, 30_000);
         long restored = Math.min(backlog, RESTORED_RECORDS);
         try (StreamsBench bench = new StreamsBench(run)) {

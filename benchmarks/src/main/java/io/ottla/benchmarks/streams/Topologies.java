@@ -13,6 +13,7 @@ import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
+import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.api.Processor;
 import org.apache.kafka.streams.processor.api.ProcessorContext;
@@ -38,6 +39,9 @@ final class Topologies {
 
     private static final int STORES_PER_TASK = 128 / Load.PARTITIONS;
     private static final Duration GRACE = Duration.ofSeconds(10);
+
+    /** Each key returns after 20 s, so its one session grows with every record. */
+    private static final Duration GAP = Duration.ofSeconds(30);
 
     private Topologies() {}
 
@@ -92,6 +96,12 @@ final class Topologies {
                 input.groupByKey()
                         .windowedBy(TimeWindows.ofSizeWithNoGrace(Duration.ofMinutes(1)))
                         .count()
+                        .<String>toStream((window, sum) -> window.key())
+                        .to(output, counts());
+            case "sessions" ->
+                input.groupByKey()
+                        .windowedBy(SessionWindows.ofInactivityGapWithNoGrace(GAP))
+                        .count(Materialized.as(Stores.inMemorySessionStore("sessions", GAP.multipliedBy(2))))
                         .<String>toStream((window, sum) -> window.key())
                         .to(output, counts());
             case "join" ->
