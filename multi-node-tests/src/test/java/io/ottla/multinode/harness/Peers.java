@@ -52,6 +52,13 @@ public final class Peers implements AfterTestExecutionCallback, AfterEachCallbac
         return launch(dir, words, Build.peerSources().resolve(source).toString(), arguments);
     }
 
+    /** Starts a main class that was compiled for this class path. */
+    public PeerProcess startOnClassPath(Path dir, String classPath, String mainClass, String... arguments) {
+        List<String> words = new ArrayList<>(Clients.javaWords("kafka-streams"));
+        words.set(words.indexOf("-cp") + 1, classPath);
+        return launch(dir, words, mainClass, arguments);
+    }
+
     /** Starts a class of the tests with Ottla's Streams or with Kafka's, and with a heap for many applications. */
     public PeerProcess startWithStreams(Path dir, boolean ottla, Class<?> main, String... arguments) {
         List<String> words = new ArrayList<>(ottla ? onOttlaStreams() : Clients.javaWords("kafka-streams"));
