@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What a fetch got from one partition.
  *
  * @param records the batches that hold the acquired offsets; whoever takes this must release them
+ * @param suspect whether the records have failed so often that they come apart from others
  * @param cut the acquired records alone, in the place of {@code records}
  */
 public record Delivered(
@@ -19,10 +20,11 @@ public record Delivered(
         Errors error,
         @Nullable LogSlice records,
         @Nullable MemoryRecords cut,
-        List<Acquired> acquired) {
+        List<Acquired> acquired,
+        boolean suspect) {
     /** The partition cannot deliver. */
     public static Delivered refused(SharePartitionId id, Errors error) {
-        return new Delivered(id, error, null, null, List.of());
+        return new Delivered(id, error, null, null, List.of(), false);
     }
 
     int bytes() {

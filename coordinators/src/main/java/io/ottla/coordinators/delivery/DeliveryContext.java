@@ -22,6 +22,10 @@ record DeliveryContext(
         ShareCounters counters,
         NamedCounters groupCounters,
         Clock clock) {
+    private static final int DEAD_LETTERS = 1;
+    private static final int LEASES = 2;
+    private static final int CHANGES = 4;
+
     /** Counts events for the node and for a group. */
     void count(String group, ShareCounters.Event event, long count) {
         counters.add(event, count);
@@ -30,25 +34,25 @@ record DeliveryContext(
 
     /** The rules of a group, as they are at each call. */
     Supplier<DeliveryRules> rules(String group) {
-        // By whether the cluster has dead letters, and whether it is at level 4.
-        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 4)
-                .<Supplier<DeliveryRules>>mapToObj(bits -> new SettingsOfGroup<>(
-                        group,
-                        node.settings(),
-                        node.metadata(),
-                        (broker, own) -> read(broker, own, bits % 2 == 1, bits >= 2)))
+        // One for each combination of what the cluster's levels allow.
+        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 8)
+                .<Supplier<DeliveryRules>>mapToObj(allowed -> new SettingsOfGroup<>(
+                        group, node.settings(), node.metadata(), (broker, own) -> read(broker, own, allowed)))
                 .toList();
-        return () -> variants.get(
-                        (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? 1 : 0) + (storesLeases() ? 2 : 0))
-                .get();
+        return () -> variants.get(allowed()).get();
+    }
+
+    private int allowed() {
+        return (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? DEAD_LETTERS : 0)
+                | (storesLeases() ? LEASES : 0)
+                | (node.metadata().image().allows(Capability.SHARE_STATE_CHANGES) ? CHANGES : 0);
     }
 
     boolean storesLeases() {
         return node.metadata().image().allows(Capability.STORED_LEASES);
     }
 
-    private static DeliveryRules read(
-            BrokerSettings broker, Map<String, String> own, boolean deadLetters, boolean storesLeases) {
+    private static DeliveryRules read(BrokerSettings broker, Map<String, String> own, int allowed) {
         return new DeliveryRules(
                 GroupSettings.getInt("share.record.lock.duration.ms", own, broker),
                 GroupSettings.getInt("share.delivery.count.limit", own, broker),
@@ -56,10 +60,13 @@ record DeliveryContext(
                 GroupSettings.getString("share.isolation.level", own, broker).equals("read_committed"),
                 GroupSettings.getBoolean("share.renew.acknowledge.enable", own, broker),
                 GroupSettings.getString("share.auto.offset.reset", own, broker),
-                deadLetters ? GroupSettings.getString("errors.deadletterqueue.topic.name", own, broker) : "",
+                (allowed & DEAD_LETTERS) != 0
+                        ? GroupSettings.getString("errors.deadletterqueue.topic.name", own, broker)
+                        : "",
                 GroupSettings.getBoolean("errors.deadletterqueue.copy.record.enable", own, broker),
                 GroupSettings.getInt("ottla.share.backoff.ms", own, broker),
                 GroupSettings.getInt("ottla.share.backoff.max.ms", own, broker),
-                storesLeases);
+                (allowed & LEASES) != 0,
+                (allowed & CHANGES) != 0);
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.coordinators.delivery;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionView;
+import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.coordinators.share.state.SharePartitionId;
@@ -18,12 +19,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 
 /** Counts the records of the share partitions that this node leads, also of those that no worker uses. Thread-safe. */
-record QueueDescriptions(CoordinationContext node, ShareStates states, SharePartitions partitions) {
+record QueueDescriptions(
+        CoordinationContext node,
+        ShareStates states,
+        SharePartitions partitions,
+        Function<String, DeliveryRules> rules) {
     private static final long PATIENCE_MS = 4_000;
+
+    /** Compaction leaves each producer's last batch in the log, also without records. */
+    private static final int MAX_EMPTY_BATCHES = 1_000;
 
     /** Where a batch's header has these fields. */
     private static final int ATTRIBUTES = 21;
@@ -64,30 +73,42 @@ record QueueDescriptions(CoordinationContext node, ShareStates states, SharePart
                 log.logStartOffset(),
                 log.highWatermark(),
                 partitions.locked(id),
+                rules.apply(id.group()),
                 wallMs);
-        long sinceMs = figures.oldestOffset() < 0 ? -1 : timestampAt(log, figures.oldestOffset());
+        long sinceMs = figures.oldestOffset() < 0 ? -1 : timestampFrom(log, figures.oldestOffset());
         return Optional.of(sinceMs < 0 ? figures : figures.aged(Math.max(0, wallMs - sinceMs)));
     }
 
-    /** That of its batch's first record; -1 while it cannot be read. */
-    private static long timestampAt(LogView log, long offset) {
-        try {
-            if (!(log.read(offset, 1, log.highWatermark(), true).orThrow() instanceof ReadResult.Read read)) {
+    /** That of the first batch with records that the log has from this offset on; -1 while it cannot be read. */
+    private static long timestampFrom(LogView log, long offset) {
+        long next = Math.max(offset, log.logStartOffset());
+        for (int batches = 0; batches < MAX_EMPTY_BATCHES && next < log.highWatermark(); batches++) {
+            ByteBuffer header = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+            if (!readHeader(log, next, header)) {
                 return -1;
             }
-            try {
-                ByteBuffer header = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
-                if (read.slice().isEmpty() || read.slice().copyTo(header) < header.capacity()) {
-                    return -1;
-                }
+            if (header.getInt(DefaultRecordBatch.RECORDS_COUNT_OFFSET) > 0) {
                 return header.getLong(
                         (header.getShort(ATTRIBUTES) & OTHER_FIRST_TIMESTAMP) == 0 ? FIRST_TIMESTAMP : MAX_TIMESTAMP);
+            }
+            next = header.getLong(0) + header.getInt(DefaultRecordBatch.LAST_OFFSET_DELTA_OFFSET) + 1;
+        }
+        return -1;
+    }
+
+    private static boolean readHeader(LogView log, long offset, ByteBuffer header) {
+        try {
+            if (!(log.read(offset, 1, log.highWatermark(), true).orThrow() instanceof ReadResult.Read read)) {
+                return false;
+            }
+            try {
+                return !read.slice().isEmpty() && read.slice().copyTo(header) == header.capacity();
             } finally {
                 read.slice().release();
             }
         } catch (StorageException unreadable) {
             // A fetch reports the damage.
-            return -1;
+            return false;
         }
     }
 }

@@ -151,7 +151,8 @@ final class RecordPicker {
                         Errors.NONE,
                         cut == null ? pick.handOver() : null,
                         cut,
-                        partition.acquire(selection, Uptime.ms())));
+                        partition.acquire(selection, Uptime.ms()),
+                        selection.isSuspect()));
         partition.skip(selection, Uptime.ms());
         counters.add(ShareCounters.Event.DELIVERED_RECORD, taken ? selection.size() : 0);
         return taken ? Result.DONE : Result.AGAIN;

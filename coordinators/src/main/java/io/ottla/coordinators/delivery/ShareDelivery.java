@@ -54,7 +54,8 @@ public final class ShareDelivery implements WarningSource {
                 new NamedCounters(),
                 node.clock().forStamps());
         this.partitions = new SharePartitions(context);
-        this.descriptions = new QueueDescriptions(node, states, partitions);
+        this.descriptions = new QueueDescriptions(
+                node, states, partitions, group -> context.rules(group).get());
     }
 
     /** A new session of a member, in the place of its earlier one; empty if the principal has its share of {@code group.share.max.share.sessions}. */

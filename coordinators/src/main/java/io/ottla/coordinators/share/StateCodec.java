@@ -7,7 +7,9 @@ import io.ottla.coordinators.share.state.DeliveryState;
 import io.ottla.coordinators.share.state.Drops;
 import io.ottla.coordinators.share.state.Note;
 import io.ottla.coordinators.share.state.Revision;
+import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateBatch;
+import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -17,11 +19,12 @@ import java.util.List;
  *
  * <pre>
  *   state: state epoch | leader epoch | start offset | writer | sequence | rejected | exhausted | removed | batches
- *   batch: distance from the last batch | size - 1 | state, +8 with a note | delivery count | until | lease | reason
+ *   batch: distance from the last batch | size - 1 | state, +8 with a note, +16 if only released | delivery count | until | lease | reason
  * </pre>
  */
 public final class StateCodec {
     private static final int HAS_NOTE = 8;
+    private static final int ONLY_RELEASED = 16;
 
     private StateCodec() {}
 
@@ -39,6 +42,22 @@ public final class StateCodec {
         return read(new FieldReader(ByteBuffer.wrap(bytes)));
     }
 
+    /** The bytes of a leader's write. From level 5, a change ends with the sequence that it builds on. */
+    public static byte[] encode(StateRequest.Write write) {
+        FieldWriter out = write(write.state(), new FieldWriter());
+        return (write.since() > 0 ? out.varlong(write.since()) : out).toBytes();
+    }
+
+    /**
+     * The write in these bytes.
+     *
+     * @throws MalformedRecordException if they are damaged
+     */
+    public static StateRequest.Write decode(SharePartitionId id, ByteBuffer bytes) {
+        FieldReader in = new FieldReader(bytes);
+        return new StateRequest.Write(id, read(in), in.hasMore() ? in.varlong() : 0);
+    }
+
     static FieldWriter write(StoredState state, FieldWriter out) {
         out.varlong(state.stateEpoch())
                 .varlong(state.leaderEpoch())
@@ -51,10 +70,11 @@ public final class StateCodec {
         long[] next = {state.startOffset()};
         return out.array(state.batches(), batch -> {
             Note note = batch.note();
-            boolean noted = !note.equals(Note.NONE);
+            boolean noted =
+                    note.untilMs() != 0 || note.lease() != 0 || !note.reason().isEmpty();
             out.varlong(batch.first() - next[0])
                     .varlong(batch.last() - batch.first())
-                    .int8(batch.state().code() + (noted ? HAS_NOTE : 0))
+                    .int8(batch.state().code() + (noted ? HAS_NOTE : 0) + (note.onlyReleased() ? ONLY_RELEASED : 0))
                     .varlong(batch.deliveryCount());
             if (noted) {
                 out.varlong(note.untilMs()).varlong(note.lease()).compactString(note.reason());
@@ -79,7 +99,10 @@ public final class StateCodec {
             next[0] = last + 1;
             int code = in.int8();
             int count = (int) in.varlong();
-            Note note = code < HAS_NOTE ? Note.NONE : new Note(in.varlong(), in.varlong(), in.compactString());
+            boolean released = (code & ONLY_RELEASED) != 0;
+            Note note = (code & HAS_NOTE) != 0
+                    ? new Note(in.varlong(), in.varlong(), in.compactString(), released)
+                    : released ? new Note(0, 0, "", true) : Note.NONE;
             return new StateBatch(first, last, state(code % HAS_NOTE), count, note);
         });
         return new StoredState(stateEpoch, leaderEpoch, startOffset, batches, drops, revision);

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ottla.coordinators.group.format.KafkasBytes;
 import io.ottla.coordinators.runtime.format.MalformedRecordException;
 import io.ottla.coordinators.share.state.DeliveryState;
+import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.Note;
+import io.ottla.coordinators.share.state.Revision;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StateRecord;
+import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -74,5 +78,20 @@ class StateRecordCodecTest {
                 .setLastOffset(first + more)
                 .setDeliveryState((byte) state)
                 .setDeliveryCount((short) count);
+    }
+
+    @Test
+    void aWriteBetweenNodesKeepsWhatItBuildsOnAndWhatWasOnlyReleased() {
+        SharePartitionId id = new SharePartitionId("workers", new Uuid(1, 2), 3);
+        List<StateBatch> batches = List.of(
+                new StateBatch(5, 5, DeliveryState.AVAILABLE, 1, new Note(0, 0, "", true)),
+                new StateBatch(9, 9, DeliveryState.ACQUIRED, 2, new Note(70, 8, "", true)));
+        StoredState state = new StoredState(1, 2, 4, batches, Drops.NONE, new Revision(7, 300));
+
+        for (long since : List.of(0L, 299L)) {
+            var write = new StateRequest.Write(id, state, since);
+            assertThat(StateCodec.decode(id, ByteBuffer.wrap(StateCodec.encode(write))))
+                    .isEqualTo(write);
+        }
     }
 }

@@ -59,7 +59,9 @@ public enum Capability {
     /** A restored topic stores where it came from, and a restore in place asks the controller to skip ids and epochs. */
     RESTORE_ORIGINS(5),
     /** A link stores the deadlines of promotes and how far it has compared promoted topics. Its keeper can accept single gaps. */
-    LINK_WATCH(5);
+    LINK_WATCH(5),
+    /** A share partition sends its coordinator only what has changed, and stores which records were only released. */
+    SHARE_STATE_CHANGES(5);
 
     private final int level;
 

@@ -22,7 +22,9 @@ public final class ShareTags {
     /** One with this byte asks for figures, and its next byte tells whether the partition was added. */
     public static final byte FIGURES = 2;
 
+    /** What a node of level 4 sends. Later ones add the records that are held back. */
     private static final int FIGURES_BYTES = 9 * Long.BYTES;
+
     private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
 
     private ShareTags() {}
@@ -36,6 +38,16 @@ public final class ShareTags {
     @SuppressWarnings("ByteBufferBackingArray") // It wraps the whole array.
     public static Optional<StoredState> state(Message part) {
         return OwnField.of(part, 1).map(bytes -> StateCodec.decode(bytes.array()));
+    }
+
+    /** Adds a leader's write. */
+    static void put(Message part, StateRequest.Write write) {
+        OwnField.put(part, StateCodec.encode(write));
+    }
+
+    /** The write in the field. */
+    public static Optional<StateRequest.Write> write(Message part, SharePartitionId id) {
+        return OwnField.of(part, 1).map(bytes -> StateCodec.decode(id, bytes));
     }
 
     /** Adds the writer and the log's epochs of a read. */
@@ -61,7 +73,7 @@ public final class ShareTags {
     public static <M extends Message> M put(M part, QueueFigures figures) {
         return OwnField.put(
                 part,
-                ByteBuffer.allocate(FIGURES_BYTES)
+                ByteBuffer.allocate(FIGURES_BYTES + Long.BYTES)
                         .putLong(figures.waiting())
                         .putLong(figures.held())
                         .putLong(figures.delayed())
@@ -71,6 +83,7 @@ public final class ShareTags {
                         .putLong(figures.drops().rejected())
                         .putLong(figures.drops().exhausted())
                         .putLong(figures.drops().removed())
+                        .putLong(figures.heldBack())
                         .array());
     }
 
@@ -83,6 +96,7 @@ public final class ShareTags {
                         in.getLong(),
                         in.getLong(),
                         in.getLong(),
-                        new Drops(in.getLong(), in.getLong(), in.getLong())));
+                        new Drops(in.getLong(), in.getLong(), in.getLong()),
+                        in.hasRemaining() ? in.getLong() : 0));
     }
 }

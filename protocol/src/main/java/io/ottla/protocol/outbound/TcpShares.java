@@ -72,7 +72,7 @@ final class TcpShares implements RemoteShares {
 
     private CompletionStage<StateAnswer> ask(int node, StateRequest request) {
         if (request instanceof StateRequest.Write write) {
-            return nodes.ask(node, STATE_LANE, WRITE, write(write.id(), write.state()))
+            return nodes.ask(node, STATE_LANE, WRITE, write(write))
                     .thenApply(response -> only(((WriteShareGroupStateResponseData) response)
                             .results()
                             .get(0)
@@ -107,7 +107,9 @@ final class TcpShares implements RemoteShares {
         return StateAnswer.of(Errors.forCode(error));
     }
 
-    private static ApiMessage write(SharePartitionId id, StoredState state) {
+    private static ApiMessage write(StateRequest.Write write) {
+        SharePartitionId id = write.id();
+        StoredState state = write.state();
         var partition = new WriteShareGroupStateRequestData.PartitionData()
                 .setPartition(id.partition())
                 .setStateEpoch(state.stateEpoch())
@@ -115,7 +117,7 @@ final class TcpShares implements RemoteShares {
                 .setStartOffset(state.startOffset())
                 .setDeliveryCompleteCount(state.completeCount());
         if (state.revision().isOrdered()) {
-            ShareTags.put(partition, state);
+            ShareTags.put(partition, write);
         }
         (state.revision().isOrdered() ? List.<StateBatch>of() : state.batches())
                 .forEach(batch -> partition

@@ -10,11 +10,11 @@ public record Acknowledgement(long first, long last, AcknowledgementType verdict
         if (last < records.start()) {
             return Optional.empty();
         }
-        if (last >= records.end() && !records.runs().isEmpty()) {
+        if (last >= records.end() && records.end() > records.start()) {
             return Optional.of(new Receipt(Errors.INVALID_REQUEST, "The offset " + last + " has not been delivered."));
         }
         boolean held = last < records.end()
-                && records.overlapping(first, last).stream()
+                && records.runs().overlapping(first, last).stream()
                         .allMatch(run -> run.standing().isHeldBy(member));
         if (!held) {
             return Optional.of(new Receipt(

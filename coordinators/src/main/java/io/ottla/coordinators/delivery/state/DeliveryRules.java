@@ -14,6 +14,7 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * @param copiesRecords whether a dead letter has the record's key, value and headers
  * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
  * @param storesLeases whether leases, delays and drops are stored, and finished records make room at once
+ * @param writesChanges whether a write has only what has changed, and stores which records were only released
  */
 public record DeliveryRules(
         int lockMs,
@@ -26,12 +27,10 @@ public record DeliveryRules(
         boolean copiesRecords,
         int backoffMs,
         int maxBackoffMs,
-        boolean storesLeases) {
-    /** While so many records of a partition are delayed, it delivers no new ones. */
+        boolean storesLeases,
+        boolean writesChanges) {
+    /** While so many records of a partition are delayed, it delivers no new ones. Those that are out may still be delayed. */
     static final int MAX_DELAYED = 10_000;
-
-    /** While so many are delayed, a worker cannot choose a delay. So its choices never stop the partition. */
-    static final int MAX_CHOSEN_DELAYS = 5_000;
 
     /** No record is kept apart from others before it has failed so often. */
     static final int FIRST_THROTTLED_COUNT = 2;

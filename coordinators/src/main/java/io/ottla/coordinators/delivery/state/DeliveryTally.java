@@ -1,7 +1,5 @@
 package io.ottla.coordinators.delivery.state;
 
-import io.ottla.coordinators.share.state.DeliveryState;
-
 /**
  * A share partition's records, counted.
  *
@@ -22,30 +20,6 @@ public record DeliveryTally(
         long delayed,
         long awaitingDeadLetter,
         int runs) {
-    static DeliveryTally of(InFlight records) {
-        long complete = 0;
-        long held = 0;
-        long leased = 0;
-        long delayed = 0;
-        long failed = 0;
-        for (Run run : records.runs()) {
-            complete += run.state().isFinal() ? run.size() : 0;
-            held += run.state() == DeliveryState.ACQUIRED ? run.size() : 0;
-            leased += run.standing().isLeased() ? run.size() : 0;
-            delayed += run.standing().isDelayed() ? run.size() : 0;
-            failed += run.state() == DeliveryState.ARCHIVING ? run.size() : 0;
-        }
-        return new DeliveryTally(
-                records.start(),
-                records.end(),
-                complete,
-                held,
-                leased,
-                delayed,
-                failed,
-                records.runs().size());
-    }
-
     /** How many new records may be delivered; 0 or less for none. */
     long room(DeliveryRules rules) {
         long inFlight = endOffset - startOffset;

@@ -15,7 +15,7 @@ public record LeaseAnswer(LeaseAnswer.Status status, int leftMs) {
         /** The lease does not hold the record, and nobody remembers why. */
         GONE(3),
         RENEWAL_FORBIDDEN(4),
-        TOO_MANY_DELAYS(5),
+
         /** Dead letters wait, and their reasons take all the room. */
         TOO_MANY_REASONS(6);
 

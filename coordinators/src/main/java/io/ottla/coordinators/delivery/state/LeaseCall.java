@@ -25,7 +25,7 @@ public record LeaseCall(LeaseCall.Kind kind, long offset, long lease, int durati
         RELEASE(2),
         REJECT(3),
         RENEW(4),
-        /** No worker has got the lease, so its delivery does not count. */
+        /** No worker has begun the job, so its delivery does not count. */
         UNUSED(100),
         /** Turns the lock of the calling member into a lease. */
         GRANT(101),

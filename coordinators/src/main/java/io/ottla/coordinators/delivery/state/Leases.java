@@ -3,10 +3,10 @@ package io.ottla.coordinators.delivery.state;
 import io.ottla.coordinators.delivery.state.LeaseAnswer.Status;
 import io.ottla.coordinators.delivery.state.LeaseCall.Kind;
 import io.ottla.coordinators.share.state.DeliveryState;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Decides the calls on the leases of one share partition. It remembers how the last ones have ended, so that a repeated verdict gets the same answer. */
 final class Leases {
@@ -20,12 +20,21 @@ final class Leases {
 
     private long neededUntilMs = Long.MAX_VALUE;
 
-    /** The verdict that has ended each lease; none if it has expired. */
-    private final Map<Long, Optional<Kind>> ended = new LinkedHashMap<>();
+    /** The verdicts that have ended the last leases. */
+    private final Map<Long, Kind> verdicts = new LinkedHashMap<>();
 
-    /** Notes that a lease's time has run out. */
-    void expired(long lease, long nowMs) {
-        remember(lease, Optional.empty());
+    /** The offsets of the last leases that have expired. Verdicts do not push them out, so a busy queue remembers them as long as a quiet one. */
+    private final Map<Long, Long> expired = new LinkedHashMap<>();
+
+    /** The highest offset of an expired lease that is forgotten. */
+    private long forgottenUpTo = -1;
+
+    /** Notes that the lease of this record has run out. */
+    void expired(Run leased, long nowMs) {
+        expired.put(leased.standing().lease(), leased.first());
+        if (expired.size() > REMEMBERED) {
+            forgottenUpTo = Math.max(forgottenUpTo, removeOldest(expired));
+        }
         neededUntilMs = nowMs + EXPIRY_KEPT_MS;
     }
 
@@ -38,11 +47,18 @@ final class Leases {
         neededUntilMs = nowMs >= neededUntilMs ? Long.MAX_VALUE : neededUntilMs;
     }
 
-    private void remember(long lease, Optional<Kind> verdict) {
-        ended.put(lease, verdict);
-        if (ended.size() > REMEMBERED) {
-            ended.remove(ended.keySet().iterator().next());
+    private void remember(long lease, Kind verdict) {
+        verdicts.put(lease, verdict);
+        if (verdicts.size() > REMEMBERED) {
+            removeOldest(verdicts);
         }
+    }
+
+    private static <T> T removeOldest(Map<Long, T> map) {
+        Iterator<T> values = map.values().iterator();
+        T oldest = values.next();
+        values.remove();
+        return oldest;
     }
 
     /** Decides these calls in their order, and changes the records accordingly. */
@@ -56,18 +72,12 @@ final class Leases {
         private final InFlight records;
         private final DeliveryRules rules;
         private final long nowMs;
-        private long delayed;
-        private long reasonChars;
 
         Turn(String member, InFlight records, DeliveryRules rules, long nowMs) {
             this.member = member;
             this.records = records;
             this.rules = rules;
             this.nowMs = nowMs;
-            for (Run run : records.runs()) {
-                delayed += run.standing().isDelayed() ? run.size() : 0;
-                reasonChars += run.standing().reason().length();
-            }
         }
 
         LeaseAnswer decide(LeaseCall call) {
@@ -75,18 +85,20 @@ final class Leases {
             if (standing.lease() == call.lease()) {
                 return ofRunning(call, standing);
             }
-            Optional<Kind> verdict = ended.get(call.lease());
+            Kind verdict = verdicts.get(call.lease());
             if (verdict != null) {
-                return LeaseAnswer.of(verdict.map(kind -> kind == call.kind() ? Status.TAKEN : Status.USED)
-                        .orElse(Status.EXPIRED));
+                return LeaseAnswer.of(verdict == call.kind() ? Status.TAKEN : Status.USED);
+            } else if (expired.containsKey(call.lease())) {
+                return LeaseAnswer.of(Status.EXPIRED);
             }
             if (call.kind() == Kind.GRANT && standing.isHeldBy(member)) {
                 return holdFor(call, rules.mayRenew() ? durationMs(call) : Math.min(durationMs(call), rules.lockMs()));
             }
-            return LeaseAnswer.of(fitsState(call, standing) ? Status.TAKEN : Status.GONE);
+            return LeaseAnswer.of(
+                    fitsState(call, standing) && call.offset() > forgottenUpTo ? Status.TAKEN : Status.GONE);
         }
 
-        /** A former leader may have stored the verdict, and not have answered it. */
+        /** Whether the call may repeat a verdict that is forgotten, or that a former leader has stored and not answered. */
         private boolean fitsState(LeaseCall call, Standing standing) {
             return switch (call.kind()) {
                 case ACCEPT -> standing.state().isFinal();
@@ -94,7 +106,7 @@ final class Leases {
                 case RELEASE -> standing.deliveryCount() > 0 || standing.state().isFinal();
                 case UNUSED -> {
                     // The grant may still be on its way.
-                    remember(call.lease(), Optional.of(Kind.UNUSED));
+                    remember(call.lease(), Kind.UNUSED);
                     yield true;
                 }
                 case RENEW, GRANT, LOOK -> false;
@@ -107,7 +119,7 @@ final class Leases {
                 case RENEW ->
                     rules.mayRenew() ? holdFor(call, durationMs(call)) : LeaseAnswer.of(Status.RENEWAL_FORBIDDEN);
                 case ACCEPT -> end(call, held.ended(DeliveryState.ACKNOWLEDGED));
-                case UNUSED -> end(call, held.unused());
+                case UNUSED -> end(call, held.unused().until(call.durationMs() > 0 ? nowMs + call.durationMs() : 0));
                 case RELEASE -> release(call, held);
                 case REJECT -> reject(call, held);
             };
@@ -126,25 +138,21 @@ final class Leases {
             Standing next = call.durationMs() == LeaseCall.BY_SETTING
                     ? held.released(rules, nowMs)
                     : held.releasedFor(call.durationMs(), rules, nowMs);
-            if (next.isDelayed() && call.durationMs() > 0 && delayed >= DeliveryRules.MAX_CHOSEN_DELAYS) {
-                return LeaseAnswer.of(Status.TOO_MANY_DELAYS);
-            }
-            delayed += next.isDelayed() ? 1 : 0;
             return end(call, next);
         }
 
         private LeaseAnswer reject(LeaseCall call, Standing held) {
             Standing next = held.rejectedBy(rules, call.reason());
-            if (reasonChars + next.reason().length() > MAX_WAITING_REASON_CHARS) {
+            if (records.runs().reasonChars() + next.reason().length() > MAX_WAITING_REASON_CHARS) {
                 return LeaseAnswer.of(Status.TOO_MANY_REASONS);
             }
-            reasonChars += next.reason().length();
+
             return end(call, next);
         }
 
         private LeaseAnswer end(LeaseCall call, Standing next) {
             records.settle(call.offset(), call.offset(), held -> next);
-            remember(call.lease(), Optional.of(call.kind()));
+            remember(call.lease(), call.kind());
             return LeaseAnswer.of(Status.TAKEN);
         }
     }

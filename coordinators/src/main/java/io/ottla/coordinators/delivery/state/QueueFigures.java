@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param held by members or by leases
  * @param oldestOffset the first that is waiting, held or delayed; -1 without one
  * @param oldestAgeMs by that record's timestamp; -1 without one, or if it cannot be read now
+ * @param heldBack how many of the waiting records are not delivered, because too many others are delayed or in flight
  */
 public record QueueFigures(
         long waiting,
@@ -21,25 +22,29 @@ public record QueueFigures(
         long awaitingDeadLetter,
         long oldestOffset,
         long oldestAgeMs,
-        Drops drops) {
+        Drops drops,
+        long heldBack) {
 
     /**
      * Counts a stored state against its log, so that it needs no running share partition.
      *
      * @param locked how many records members hold, which no state shows
      */
-    public static QueueFigures of(StoredState state, long logStart, long logEnd, long locked, long wallMs) {
+    public static QueueFigures of(
+            StoredState state, long logStart, long logEnd, long locked, DeliveryRules rules, long wallMs) {
         long start = state.startOffset();
         long removed = Math.max(0, logStart - start);
         long open = Math.max(0, logEnd - Math.max(start, logStart));
         long leased = 0;
         long delayed = 0;
         long failed = 0;
+        long end = start;
         long firstOpen = Math.max(start, logStart);
         OptionalLong firstLeased = OptionalLong.empty();
         for (StateBatch batch : state.batches()) {
             long size = batch.last() - batch.first() + 1;
             long gone = Math.max(0, Math.min(size, logStart - batch.first()));
+            end = batch.last() + 1;
             boolean available = batch.state() == DeliveryState.AVAILABLE;
             if (available && batch.note().untilMs() > wallMs) {
                 delayed += size - gone;
@@ -59,19 +64,24 @@ public record QueueFigures(
         long removedInLocks = Math.max(0, Math.min(locked, removed));
         long inLocks = Math.max(0, Math.min(locked - removedInLocks, open));
         long oldest = Math.min(firstOpen, firstLeased.orElse(firstOpen));
+        long waiting = Math.max(0, open - inLocks);
+        long undelivered = Math.min(waiting, Math.max(0, logEnd - Math.max(end, logStart)));
+        long inFlight = open - undelivered + leased + failed;
+        boolean full = delayed >= DeliveryRules.MAX_DELAYED || inFlight >= rules.maxInFlight();
         return new QueueFigures(
-                Math.max(0, open - inLocks),
+                waiting,
                 leased + inLocks + removedInLocks,
                 delayed,
                 failed,
                 oldest < logEnd ? oldest : -1,
                 -1,
-                state.drops().plus(new Drops(0, 0, removed - removedInLocks)));
+                state.drops().plus(new Drops(0, 0, removed - removedInLocks)),
+                full ? undelivered : 0);
     }
 
     /** With the age of the oldest record. */
     public QueueFigures aged(long ageMs) {
-        return new QueueFigures(waiting, held, delayed, awaitingDeadLetter, oldestOffset, ageMs, drops);
+        return new QueueFigures(waiting, held, delayed, awaitingDeadLetter, oldestOffset, ageMs, drops, heldBack);
     }
 
     /** The records that are neither acknowledged nor archived. */

@@ -3,6 +3,7 @@ package io.ottla.coordinators.delivery.state;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -35,7 +36,7 @@ public final class Selection {
         this.demand = demand;
         this.cursor = from;
         this.limit = demand.maxRecords();
-        this.room = DeliveryTally.of(records).room(rules);
+        this.room = records.tally().room(rules);
     }
 
     /** The offset from which batches are to be offered. */
@@ -90,8 +91,9 @@ public final class Selection {
         skip(cursor, deliverable ? first - 1 : lastOffset);
         cursor = lastOffset + 1;
         if (deliverable) {
-            for (Run run : records.overlapping(first, lastOffset)) {
-                if (demand.wants(run.standing(), rules) && !full) {
+            for (Iterator<Run> due = records.runs().due(first, lastOffset).iterator(); due.hasNext() && !full; ) {
+                Run run = due.next();
+                if (demand.wants(run.standing(), rules)) {
                     take(run.within(first, lastOffset));
                 }
             }
@@ -110,8 +112,8 @@ public final class Selection {
     private void take(Run run) {
         int count = run.standing().deliveryCount();
         int threshold = Math.max(DeliveryRules.FIRST_THROTTLED_COUNT, (rules.deliveryLimit() + 1) / 2);
-        boolean suspect = count >= threshold;
-        boolean lastChance = rules.isAloneAfter(count);
+        boolean suspect = demand.suspects(run.standing()) && count >= threshold;
+        boolean lastChance = suspect && rules.isAloneAfter(count);
         if ((suspect && accompanied) || (taken > 0 && (suspect != throttled || lastChance))) {
             full = true;
             return;

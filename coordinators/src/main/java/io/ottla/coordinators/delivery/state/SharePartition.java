@@ -2,7 +2,6 @@ package io.ottla.coordinators.delivery.state;
 
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.share.state.DeliveryState;
-import io.ottla.coordinators.share.state.Revision;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,18 +29,10 @@ public final class SharePartition {
     private final Host host;
     private StateSync sync = new StateSync();
     private @Nullable InFlight records;
-    private int stateEpoch;
+    private @Nullable StateWriter writes;
+    private long writer;
     private int loads;
     private final Leases leases = new Leases();
-    private StoredRecords storedForm = new StoredRecords(0);
-
-    /** What the last write had, from level 4. */
-    private StoredState sent = StoredState.NONE;
-
-    private Revision revision = Revision.NONE;
-
-    /** The records whose failure the coordinator has stored. */
-    private List<StateBatch> storedFailures = List.of();
 
     /** Nothing is delivered before this change is stored. */
     private long firstChange;
@@ -86,13 +76,13 @@ public final class SharePartition {
         sync = new StateSync();
         sync.changed(nowMs);
         if (records != null) {
-            records.runs().stream()
+            records.runs().all().stream()
                     .filter(run -> run.standing().isLeased())
-                    .forEach(run -> leases.expired(run.standing().lease(), nowMs));
+                    .forEach(run -> leases.expired(run, nowMs));
         }
         records = null;
-        revision = new Revision(host.draw(), 0);
-        sent = StoredState.NONE;
+        writes = null;
+        writer = host.draw();
         loads++;
     }
 
@@ -102,24 +92,11 @@ public final class SharePartition {
         if (version.isEmpty()) {
             return Optional.empty();
         }
-        boolean storesLeases = host.rules().storesLeases();
-        StateRequest request = records == null
-                ? new StateRequest.Read(id, leaderEpoch, storesLeases ? revision.writer() : 0, host.epochs())
-                : new StateRequest.Write(id, toStore(records, storesLeases));
+        DeliveryRules rules = host.rules();
+        StateRequest request = writes == null
+                ? new StateRequest.Read(id, leaderEpoch, rules.storesLeases() ? writer : 0, host.epochs())
+                : writes.next(id, rules);
         return Optional.of(new StateCall(loads, version.getAsLong(), request));
-    }
-
-    /** A write that changes nothing keeps the last one's sequence, so that it costs no record. */
-    private StoredState toStore(InFlight inFlight, boolean storesLeases) {
-        List<StateBatch> batches = storedForm.batches(inFlight, storesLeases);
-        if (!storesLeases) {
-            return new StoredState(stateEpoch, leaderEpoch, inFlight.start(), batches);
-        }
-        if (sent.startOffset() != inFlight.start() || !sent.batches().equals(batches)) {
-            revision = new Revision(revision.writer(), revision.sequence() + 1);
-            sent = new StoredState(stateEpoch, leaderEpoch, inFlight.start(), batches, inFlight.drops(), revision);
-        }
-        return sent;
     }
 
     /** The share coordinator has answered. Answers may come late and in any order. */
@@ -132,9 +109,8 @@ public final class SharePartition {
             case NONE -> {
                 if (read) {
                     loaded(answer.state(), nowMs);
-                }
-                if (!sync.isStored(call.version())) {
-                    noteFailures(call.request() instanceof StateRequest.Write write ? write.state() : answer.state());
+                } else if (writes != null && !sync.isStored(call.version())) {
+                    writes.confirm((StateRequest.Write) call.request());
                 }
                 sync.succeeded(call.version(), nowMs);
             }
@@ -148,22 +124,21 @@ public final class SharePartition {
                     load(nowMs);
                 }
             }
-            default -> sync.failed(call.version(), answer.error(), nowMs);
+            default -> {
+                if (writes != null && answer.error() == StateRequest.Write.WHOLE_STATE_NEEDED) {
+                    writes.forgetConfirmed();
+                }
+                sync.failed(call.version(), answer.error(), nowMs);
+            }
         }
-    }
-
-    private void noteFailures(StoredState stored) {
-        storedFailures = stored.batches().stream()
-                .filter(batch -> batch.state() == DeliveryState.ARCHIVING)
-                .toList();
     }
 
     /** A start offset that the reset policy chose is stored first. Otherwise the next leader would choose a later one, and skip records. */
     private void loaded(StoredState state, long nowMs) {
         boolean unset = state.startOffset() < 0;
-        storedForm = new StoredRecords(host.wallMs() - nowMs);
+        StoredRecords storedForm = new StoredRecords(host.wallMs() - nowMs);
         records = storedForm.load(unset ? host.resetOffset() : state.startOffset(), state, host.rules(), nowMs);
-        stateEpoch = state.stateEpoch();
+        writes = new StateWriter(state, leaderEpoch, writer, storedForm, records);
         firstChange = unset ? sync.changed(nowMs) : 0;
         sync.holdAnswers();
     }
@@ -172,6 +147,7 @@ public final class SharePartition {
     public void end(Errors error) {
         end = error;
         records = null;
+        writes = null;
         sync.refuseAll(error);
     }
 
@@ -328,16 +304,12 @@ public final class SharePartition {
         if (records != null && nowMs >= records.nextEndMs()) {
             for (Run run : records.expire(host.rules(), nowMs)) {
                 if (run.standing().isLeased()) {
-                    leases.expired(run.standing().lease(), nowMs);
+                    leases.expired(run, nowMs);
                 }
                 host.locksExpired(run.size());
                 sync.changed(nowMs);
             }
         }
-    }
-
-    private Stream<Run> inState(DeliveryState state) {
-        return records == null ? Stream.empty() : records.runs().stream().filter(run -> run.state() == state);
     }
 
     /**
@@ -346,8 +318,8 @@ public final class SharePartition {
      */
     public List<Run> failed() {
         List<Run> failed = new ArrayList<>();
-        for (StateBatch batch : storedFailures) {
-            for (Run run : records == null ? List.<Run>of() : records.overlapping(batch.first(), batch.last())) {
+        for (StateBatch batch : writes == null ? List.<StateBatch>of() : writes.storedFailures()) {
+            for (Run run : records == null ? List.<Run>of() : records.runs().overlapping(batch.first(), batch.last())) {
                 if (run.state() == DeliveryState.ARCHIVING) {
                     failed.add(run.within(batch.first(), batch.last()));
                 }
@@ -392,9 +364,9 @@ public final class SharePartition {
     public boolean isSettled() {
         return records == null
                 || (sync.isSettled()
-                        && inState(DeliveryState.ARCHIVING).findAny().isEmpty()
+                        && records.tally().awaitingDeadLetter() == 0
                         && leases.neededUntilMs() == Long.MAX_VALUE
-                        && inState(DeliveryState.ACQUIRED).findAny().isEmpty());
+                        && records.tally().held() == 0);
     }
 
     /** Whether the limit of records in flight keeps it from delivering. */
@@ -404,7 +376,7 @@ public final class SharePartition {
 
     /** Its records, counted; empty while its state is not loaded. */
     public Optional<DeliveryTally> tally() {
-        return Optional.ofNullable(records).map(DeliveryTally::of);
+        return Optional.ofNullable(records).map(InFlight::tally);
     }
 
     /** Who has the oldest unfinished record, for people; empty if nobody has. */

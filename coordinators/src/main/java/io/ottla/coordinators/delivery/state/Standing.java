@@ -9,6 +9,7 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * @param holder the member that holds it; empty unless it is acquired, and for a lease
  * @param lease the number of the lease that holds it; 0 without one
  * @param untilMs when its lock, its lease or its delay ends, steady clock; 0 without one
+ * @param expired whether one of its deliveries has ended without a verdict, so that it may have crashed its worker
  * @param rejected whether a worker has rejected it
  * @param reason what that worker has said, while the dead letter waits
  */
@@ -19,6 +20,7 @@ public record Standing(
         String holder,
         long lease,
         long untilMs,
+        boolean expired,
         boolean rejected,
         String reason) {
     /** A record that was never delivered. */
@@ -31,7 +33,7 @@ public record Standing(
     static final long LEASE_TO_COME = -1;
 
     static Standing of(DeliveryState state, int deliveryCount, int companions) {
-        return new Standing(state, deliveryCount, companions, "", 0, 0, false, "");
+        return new Standing(state, deliveryCount, companions, "", 0, 0, false, false, "");
     }
 
     boolean isHeldBy(String member) {
@@ -59,16 +61,21 @@ public record Standing(
                 demand.member(),
                 demand.forLeases() ? LEASE_TO_COME : 0,
                 endMs,
+                expired,
                 false,
                 "");
     }
 
     Standing leased(long number, long endMs) {
-        return new Standing(state, deliveryCount, companions, "", number, endMs, false, "");
+        return new Standing(state, deliveryCount, companions, "", number, endMs, expired, false, "");
     }
 
     Standing until(long endMs) {
-        return new Standing(state, deliveryCount, companions, holder, lease, endMs, false, "");
+        return new Standing(state, deliveryCount, companions, holder, lease, endMs, expired, false, "");
+    }
+
+    Standing expiredBefore(boolean before) {
+        return new Standing(state, deliveryCount, companions, holder, lease, untilMs, before, rejected, reason);
     }
 
     /** After a release. */
@@ -78,23 +85,26 @@ public record Standing(
 
     Standing releasedFor(long delayMs, DeliveryRules rules, long nowMs) {
         return deliveryCount < rules.deliveryLimit()
-                ? of(DeliveryState.AVAILABLE, deliveryCount, companions).until(delayMs > 0 ? nowMs + delayMs : 0)
+                ? of(DeliveryState.AVAILABLE, deliveryCount, companions)
+                        .expiredBefore(expired)
+                        .until(delayMs > 0 ? nowMs + delayMs : 0)
                 : ended(rules.failedState());
     }
 
     /** After the end of its lock, or of its holder's session. */
     Standing abandoned(DeliveryRules rules, long nowMs) {
-        return lease == LEASE_TO_COME ? unused() : released(rules, nowMs);
+        return lease == LEASE_TO_COME ? unused() : expiredBefore(true).released(rules, nowMs);
     }
 
     /** As it was before it was acquired. */
     Standing unused() {
-        return of(DeliveryState.AVAILABLE, deliveryCount - 1, deliveryCount == 1 ? 0 : companions);
+        return of(DeliveryState.AVAILABLE, deliveryCount - 1, deliveryCount == 1 ? 0 : companions)
+                .expiredBefore(expired);
     }
 
     Standing rejectedBy(DeliveryRules rules, String why) {
         DeliveryState next = rules.failedState();
-        return new Standing(next, deliveryCount, 0, "", 0, 0, true, next.isFinal() ? "" : why);
+        return new Standing(next, deliveryCount, 0, "", 0, 0, false, true, next.isFinal() ? "" : why);
     }
 
     Standing ended(DeliveryState end) {

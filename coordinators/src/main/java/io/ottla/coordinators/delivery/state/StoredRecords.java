@@ -5,6 +5,7 @@ import io.ottla.coordinators.share.state.Note;
 import io.ottla.coordinators.share.state.StateBatch;
 import io.ottla.coordinators.share.state.StoredState;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -19,7 +20,11 @@ record StoredRecords(long wallAheadMs) {
     InFlight load(long startOffset, StoredState state, DeliveryRules rules, long nowMs) {
         InFlight records = new InFlight(startOffset, state.drops());
         for (StateBatch batch : state.batches()) {
-            Standing standing = standing(batch, rules, nowMs);
+            // Below level 5, nobody knows how the earlier deliveries have ended.
+            boolean retried = batch.deliveryCount() > (batch.note().lease() > 0 ? 1 : 0);
+            boolean open = !batch.state().isFinal() && batch.state() != DeliveryState.ARCHIVING;
+            Standing standing = standing(batch, rules, nowMs)
+                    .expiredBefore(open && retried && !batch.note().onlyReleased());
             records.change(batch.first(), batch.last(), unused -> standing);
         }
         return records;
@@ -39,30 +44,34 @@ record StoredRecords(long wallAheadMs) {
             return Standing.of(DeliveryState.AVAILABLE, count, count == 0 ? 0 : size)
                     .until(note.untilMs() > 0 && leftMs > 0 ? nowMs + leftMs : 0);
         }
-        return new Standing(batch.state(), count, 0, "", 0, 0, !note.reason().isEmpty(), note.reason());
+        return new Standing(
+                batch.state(), count, 0, "", 0, 0, false, !note.reason().isEmpty(), note.reason());
     }
 
     /** What a later leader needs. A record that a member holds is stored as it was before this delivery. At level 4 no offset is left out. */
-    List<StateBatch> batches(InFlight records, boolean storesLeases) {
-        List<StateBatch> batches = new ArrayList<>(records.runs().size());
-        for (Run run : records.runs()) {
+    List<StateBatch> batches(Collection<Run> runs, DeliveryRules rules) {
+        boolean storesLeases = rules.storesLeases();
+        List<StateBatch> batches = new ArrayList<>(runs.size());
+        for (Run run : runs) {
             Standing standing = run.standing();
             standing =
                     standing.state() == DeliveryState.ACQUIRED && !standing.isLeased() ? standing.unused() : standing;
             if (storesLeases || standing.state() != DeliveryState.AVAILABLE || standing.deliveryCount() > 0) {
-                Note note = storesLeases ? note(standing) : Note.NONE;
+                Note note = storesLeases ? note(standing, rules) : Note.NONE;
                 batches.add(new StateBatch(run.first(), run.last(), standing.state(), standing.deliveryCount(), note));
             }
         }
         return batches;
     }
 
-    private Note note(Standing standing) {
-        return standing.untilMs() == 0 && standing.reason().isEmpty()
+    private Note note(Standing standing, DeliveryRules rules) {
+        boolean onlyReleased = rules.writesChanges() && standing.deliveryCount() > 0 && !standing.expired();
+        return standing.untilMs() == 0 && standing.reason().isEmpty() && !onlyReleased
                 ? Note.NONE
                 : new Note(
                         standing.untilMs() == 0 ? 0 : standing.untilMs() + wallAheadMs,
                         standing.lease(),
-                        standing.reason());
+                        standing.reason(),
+                        onlyReleased);
     }
 }

@@ -24,6 +24,11 @@ public final class FieldReader {
         this.in = in.duplicate();
     }
 
+    /** Whether bytes are left. */
+    public boolean hasMore() {
+        return in.hasRemaining();
+    }
+
     /** One byte, signed. */
     public int int8() {
         require(Byte.BYTES);

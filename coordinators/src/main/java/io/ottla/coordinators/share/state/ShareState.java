@@ -32,8 +32,10 @@ public final class ShareState implements Entity {
     private final Consumer<SharePartitionId> remindLeader;
     private final Unlisted listing;
     private final BitSet usedSlots = new BitSet();
+    /** The newest state, without its batches. */
     private Optional<StateRecord.Snapshot> stored = Optional.empty();
-    private boolean needsLeader;
+
+    private StoredBatches batches = new StoredBatches(List.of());
     private int updates;
     private long remindAtMs;
 
@@ -67,20 +69,24 @@ public final class ShareState implements Entity {
             return refuse(call.reply(), Errors.INVALID_REQUEST);
         }
         return request instanceof StateRequest.Write write
-                ? write(write.state(), call.reply(), now)
+                ? write(write, call.reply(), now)
                 : read((StateRequest.Read) request, call.reply(), now);
     }
 
     private StoredState state() {
+        return head().with(batches.list());
+    }
+
+    private StoredState head() {
         return stored.map(StateRecord.Snapshot::state).orElse(StoredState.NONE);
     }
 
     private Outcome initialize(StateRequest.Initialize request, Reply<StateAnswer> reply, Moment now) {
         if (stored.isPresent()) {
-            if (request.startOffset() < 0 || request.stateEpoch() == state().stateEpoch()) {
+            if (request.startOffset() < 0 || request.stateEpoch() == head().stateEpoch()) {
                 return Outcome.answer(reply, StateAnswer.of(state()));
             }
-            if (request.stateEpoch() < state().stateEpoch()) {
+            if (request.stateEpoch() < head().stateEpoch()) {
                 return refuse(reply, Errors.FENCED_STATE_EPOCH);
             }
         }
@@ -112,8 +118,9 @@ public final class ShareState implements Entity {
     }
 
     /** A writer whose leader epoch is not stored has read a state that was replaced since. */
-    private Outcome write(StoredState written, Reply<StateAnswer> reply, Moment now) {
-        StoredState state = state();
+    private Outcome write(StateRequest.Write write, Reply<StateAnswer> reply, Moment now) {
+        StoredState written = write.state();
+        StoredState state = head();
         if (written.leaderEpoch() < state.leaderEpoch()) {
             return refuse(reply, Errors.FENCED_LEADER_EPOCH);
         }
@@ -122,8 +129,9 @@ public final class ShareState implements Entity {
         }
         remindAtMs = now.steadyMs() + REMIND_AFTER_MS;
         if (written.revision().isOrdered() || state.revision().isOrdered()) {
-            return writeInOrder(state, written, reply, now);
+            return writeInOrder(write, reply, now);
         }
+        state = state();
         long startOffset = Math.max(state.startOffset(), written.startOffset());
         StoredState next = new StoredState(
                 state.stateEpoch(),
@@ -134,27 +142,33 @@ public final class ShareState implements Entity {
     }
 
     /** A leader that has read the state before the level was raised goes on with it. Its writes from before that may come late. */
-    private Outcome writeInOrder(StoredState state, StoredState written, Reply<StateAnswer> reply, Moment now) {
-        Revision known = state.revision();
+    private Outcome writeInOrder(StateRequest.Write write, Reply<StateAnswer> reply, Moment now) {
+        StoredState written = write.state();
+        Revision known = head().revision();
         if (!written.revision().isOrdered()) {
             return refuse(reply, Errors.COORDINATOR_NOT_AVAILABLE);
+        } else if (known.isOrdered() && written.revision().writer() != known.writer()) {
+            return refuse(reply, Errors.FENCED_STATE_EPOCH);
+        } else if (write.since() > known.sequence()) {
+            return refuse(reply, StateRequest.Write.WHOLE_STATE_NEEDED);
         } else if (!known.isOrdered()) {
             return store(written, reply, now);
-        } else if (written.revision().writer() != known.writer()) {
-            return refuse(reply, Errors.FENCED_STATE_EPOCH);
         } else if (written.revision().sequence() <= known.sequence()) {
-            return Outcome.answer(reply, StateAnswer.of(state));
+            return Outcome.answer(reply, StateAnswer.of(Errors.NONE));
         }
-        StoredState change = StateUpdate.between(state, written);
-        int batches = written.batches().size();
-        if (updates >= Math.min(StateUpdate.SLOTS, batches / BATCHES_PER_UPDATE)
-                || 2 * change.batches().size() > batches
-                || !StateUpdate.apply(state, change).equals(written)) {
+        Optional<StoredState> change = write.since() > 0 ? Optional.of(written) : batches.changeTo(written);
+        if (change.isEmpty()) {
             return store(written, reply, now);
         }
+        if (updates >= Math.min(StateUpdate.SLOTS, batches.size() / BATCHES_PER_UPDATE)
+                || 2 * change.get().batches().size() > batches.size()) {
+            StoredBatches next = new StoredBatches(batches.list());
+            next.apply(change.get());
+            return store(written.with(next.list()), reply, now);
+        }
         Outcome.Builder out = new Outcome.Builder();
-        out.write(new StateUpdate(id, updates, Optional.of(change)));
-        out.answer(reply, StateAnswer.of(written), StateAnswer::of);
+        out.write(new StateUpdate(id, updates, change));
+        out.answer(reply, StateAnswer.of(Errors.NONE), StateAnswer::of);
         return out.build();
     }
 
@@ -190,15 +204,22 @@ public final class ShareState implements Entity {
             // caused.
             update.change().ifPresent(change -> {
                 updates = update.slot() + 1;
-                stored = stored.map(last -> new StateRecord.Snapshot(
-                        last.number(), last.createdMs(), last.writtenMs(), StateUpdate.apply(last.state(), change)));
+                stored = stored.map(last -> withoutBatches(last, change));
+                if (stored.isPresent()) {
+                    batches.apply(change);
+                }
             });
         } else {
-            stored = ((StateRecord) record).snapshot();
+            Optional<StateRecord.Snapshot> snapshot = ((StateRecord) record).snapshot();
+            stored = snapshot.map(whole -> withoutBatches(whole, whole.state()));
+            batches = new StoredBatches(
+                    snapshot.map(whole -> whole.state().batches()).orElse(List.of()));
             updates = 0;
         }
-        needsLeader = state().batches().stream()
-                .anyMatch(batch -> batch.state() == DeliveryState.ARCHIVING || batch.state() == DeliveryState.ACQUIRED);
+    }
+
+    private static StateRecord.Snapshot withoutBatches(StateRecord.Snapshot last, StoredState state) {
+        return new StateRecord.Snapshot(last.number(), last.createdMs(), last.writtenMs(), state.with(List.of()));
     }
 
     @Override
@@ -212,7 +233,7 @@ public final class ShareState implements Entity {
 
     @Override
     public long nextDeadlineMs() {
-        return needsLeader ? remindAtMs : Long.MAX_VALUE;
+        return batches.needLeader() ? remindAtMs : Long.MAX_VALUE;
     }
 
     @Override

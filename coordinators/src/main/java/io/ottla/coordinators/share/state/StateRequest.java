@@ -2,6 +2,7 @@ package io.ottla.coordinators.share.state;
 
 import io.ottla.storage.EpochStart;
 import java.util.List;
+import org.apache.kafka.common.protocol.Errors;
 
 /** A request to the share coordinator. Each may be repeated without harm. */
 public sealed interface StateRequest {
@@ -30,8 +31,20 @@ public sealed interface StateRequest {
         }
     }
 
-    /** Adds a leader's progress to the state. */
-    record Write(SharePartitionId id, StoredState state) implements StateRequest {}
+    /**
+     * Adds a leader's progress to the state.
+     *
+     * @param since 0 if the state is whole. Otherwise it has only the batches that have changed since the leader's write of this sequence
+     */
+    record Write(SharePartitionId id, StoredState state, long since) implements StateRequest {
+        /** The answer of a coordinator that has lost the write which a change builds on. The leader then sends the whole state. */
+        public static final Errors WHOLE_STATE_NEEDED = Errors.INVALID_FETCH_SESSION_EPOCH;
+
+        /** A write of the whole state. */
+        public Write(SharePartitionId id, StoredState state) {
+            this(id, state, 0);
+        }
+    }
 
     /** Reads the state, and fences nobody. */
     record Summarize(SharePartitionId id) implements StateRequest {}

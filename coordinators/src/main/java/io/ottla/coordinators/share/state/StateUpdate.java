@@ -1,8 +1,6 @@
 package io.ottla.coordinators.share.state;
 
 import io.ottla.coordinators.runtime.state.CoordinatorRecord;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,39 +16,5 @@ public record StateUpdate(SharePartitionId id, int slot, Optional<StoredState> c
     @Override
     public String entityId() {
         return id.key();
-    }
-
-    /** The later state without the batches that the earlier one has too. */
-    static StoredState between(StoredState before, StoredState after) {
-        List<StateBatch> old = before.batches();
-        List<StateBatch> changed = new ArrayList<>();
-        int index = 0;
-        for (StateBatch batch : after.batches()) {
-            while (index < old.size() && old.get(index).first() < batch.first()) {
-                index++;
-            }
-            if (index == old.size() || !old.get(index).equals(batch)) {
-                changed.add(batch);
-            }
-        }
-        return after.with(changed);
-    }
-
-    /** The state after a change. A changed batch replaces every batch that it overlaps. */
-    static StoredState apply(StoredState before, StoredState change) {
-        List<StateBatch> changed = change.batches();
-        List<StateBatch> all = new ArrayList<>(before.batches().size() + changed.size());
-        int index = 0;
-        for (StateBatch old : before.batches()) {
-            while (index < changed.size() && changed.get(index).last() < old.first()) {
-                all.add(changed.get(index++));
-            }
-            boolean replaced = index < changed.size() && changed.get(index).first() <= old.last();
-            if (!replaced && old.first() >= change.startOffset()) {
-                all.add(old);
-            }
-        }
-        all.addAll(changed.subList(index, changed.size()));
-        return change.with(all);
     }
 }

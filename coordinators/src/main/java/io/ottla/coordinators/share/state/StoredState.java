@@ -25,7 +25,8 @@ public record StoredState(
         this(stateEpoch, leaderEpoch, startOffset, batches, Drops.NONE, Revision.NONE);
     }
 
-    StoredState with(List<StateBatch> others) {
+    /** This state with other batches. */
+    public StoredState with(List<StateBatch> others) {
         return new StoredState(stateEpoch, leaderEpoch, startOffset, List.copyOf(others), drops, revision);
     }
 

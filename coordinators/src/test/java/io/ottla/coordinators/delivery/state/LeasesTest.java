@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.coordinators.delivery.state.LeaseAnswer.Status;
 import io.ottla.coordinators.delivery.state.LeaseCall.Kind;
 import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import io.ottla.coordinators.share.state.StoredState;
 import io.ottla.coordinators.share.state.TestState;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,13 +17,17 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases, delays and drops, as level 4 has them. */
 class LeasesTest {
     private static final int HOUR_MS = 3_600_000;
-    private static final Demand PROXY = new Demand("proxy", 1, true, true, false);
+    private static final Demand PROXY = new Demand("proxy", 1, true, true, false, true);
 
     private final TestQueue queue = new TestQueue(0);
     private long lastNumber;
@@ -54,7 +60,8 @@ class LeasesTest {
     }
 
     private QueueFigures figures(long logStart) {
-        return QueueFigures.of(queue.sync().coordinator.stored(), logStart, queue.logEnd, 0, queue.wallMs());
+        return QueueFigures.of(
+                queue.sync().coordinator.stored(), logStart, queue.logEnd, 0, queue.rules(), queue.wallMs());
     }
 
     @Test
@@ -176,7 +183,7 @@ class LeasesTest {
         queue.fetch("java", 3, true);
         queue.partition.logStartsAt(10, queue.nowMs);
         QueueFigures meanwhile =
-                QueueFigures.of(queue.sync().coordinator.stored(), 10, queue.logEnd, 3, queue.wallMs());
+                QueueFigures.of(queue.sync().coordinator.stored(), 10, queue.logEnd, 3, queue.rules(), queue.wallMs());
         assertThat(meanwhile)
                 .extracting(QueueFigures::waiting, QueueFigures::held, QueueFigures::drops)
                 .containsExactly(990L, 3L, new Drops(0, 0, 7));
@@ -241,20 +248,160 @@ class LeasesTest {
     }
 
     @Test
-    void busyWorkersGetTheRecordsBehindALastDelivery() {
+    void busyWorkersGetTheRecordsBehindOneThatMustRunAlone() {
+        queue.deliveryLimit = 3;
+        lease(1_000);
+        queue.pass(1_000);
+        say(lease(HOUR_MS), Kind.RELEASE);
+        say(lease(HOUR_MS), Kind.UNUSED);
+        queue.failOver();
+
+        assertThat(queue.fetch(new Demand("busy", 2, true, true, true, true))).containsExactly("1-2/1");
+        assertThat(queue.fetch(new Demand("idle", 2, true, true, false, true))).containsExactly("0-0/3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 0-0/3 1-1/1", "true, false, 1-2/1", "false, true, 1-2/1"})
+    void aRecordThatWasAlwaysReleasedRunsAmongOthers(boolean level5, boolean trustsReleases, String fetched) {
+        queue.writesChanges = level5;
         queue.deliveryLimit = 3;
         say(lease(HOUR_MS), Kind.RELEASE);
-        say(lease(HOUR_MS), Kind.RELEASE);
+        Lease second = lease(HOUR_MS);
+        queue.failOver();
+        say(second, Kind.RELEASE);
+        queue.failOver();
 
-        assertThat(queue.fetch(new Demand("busy", 2, true, true, true))).containsExactly("1-2/1");
-        assertThat(queue.fetch(new Demand("idle", 2, true, true, false))).containsExactly("0-0/3");
+        assertThat(queue.fetch(new Demand("busy", 2, true, true, true, trustsReleases)))
+                .containsExactly(fetched.split(" "));
+    }
+
+    @Test
+    void aJobThatIsGivenBackWithoutEndKeepsItsDeliveriesAndLetsOthersPass() {
+        for (int round = 1; round <= 20; round++) {
+            Lease unwanted = lease(HOUR_MS);
+            assertThat(unwanted.offset()).isZero();
+            say(unwanted, Kind.UNUSED, 1_000, "");
+            Lease other = lease(HOUR_MS);
+            assertThat(other.offset()).isEqualTo(round);
+            say(other, Kind.ACCEPT);
+            queue.pass(1_000);
+        }
+
+        assertThat(queue.fetch(PROXY)).containsExactly("0-0/1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateVerdictOnAnExpiredLeaseIsRefusedHoweverManyLeasesFollow(boolean othersExpire) {
+        queue.deliveryLimit = 1;
+        queue.logEnd = 10_000;
+        Lease expired = lease(1_000);
+        queue.pass(1_000);
+        Lease used = lease(1_000);
+        say(used, Kind.ACCEPT);
+        for (int i = 0; i < 2_100; i++) {
+            Lease other = lease(1_000);
+            if (othersExpire) {
+                queue.pass(1_000);
+            } else {
+                say(other, Kind.ACCEPT);
+            }
+        }
+
+        assertThat(List.of(say(expired, Kind.ACCEPT), say(expired, Kind.REJECT)))
+                .containsOnly(othersExpire ? Status.GONE : Status.EXPIRED);
+        assertThat(say(used, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
+    }
+
+    @Test
+    void aJobBesideManyDelaysAndLeasesWritesOnlyItsOwnBatches() {
+        queue.logEnd = 100_000;
+        for (int i = 0; i < 5_000; i++) {
+            say(lease(HOUR_MS), Kind.RELEASE, HOUR_MS, "");
+            say(lease(HOUR_MS), Kind.ACCEPT);
+            if (i % 5 == 0) {
+                lease(HOUR_MS);
+            }
+        }
+        long before = queue.writtenBatches;
+
+        for (int i = 0; i < 1_000; i++) {
+            say(lease(HOUR_MS), Kind.ACCEPT);
+        }
+
+        assertThat(queue.writtenBatches - before).isEqualTo(2 * 1_000);
+    }
+
+    /** Writes get lost, come late and come twice, and the coordinator loses its newest records. */
+    @Test
+    void changesAddUpToTheWholeState() {
+        for (int seed = 0; seed < 200; seed++) {
+            TestQueue queue = afterTroubles(seed);
+            queue.partition.confirm(any -> {}, queue.nowMs);
+            StoredState stored = queue.sync().coordinator.stored();
+
+            queue.writesChanges = false;
+            queue.partition.confirm(any -> {}, queue.nowMs);
+            var whole = (StateRequest.Write)
+                    queue.partition.takeCall(queue.nowMs).orElseThrow().request();
+
+            assertThat(whole.since()).isZero();
+            assertThat(words(stored)).as("seed %d", seed).isEqualTo(words(whole.state()));
+            assertThat(queue.partition.failed().stream().mapToLong(Run::size).sum())
+                    .isEqualTo(queue.tally().awaitingDeadLetter());
+        }
+    }
+
+    private static List<String> words(StoredState state) {
+        Stream<String> batches = state.batches().stream()
+                .map(batch -> batch.first() + "-" + batch.last() + " " + batch.state() + " " + batch.deliveryCount()
+                        + " " + batch.note().untilMs());
+        return Stream.concat(Stream.of(state.startOffset() + " " + state.drops()), batches)
+                .toList();
+    }
+
+    private static TestQueue afterTroubles(int seed) {
+        Random random = new Random(seed);
+        TestQueue queue = new TestQueue(0);
+        queue.storesLeases = true;
+
+        queue.deadLetterTopic = "dlq.jobs";
+        queue.backoffMs = 500;
+        queue.sync().fetch("java", 60, true);
+        TestState backup = queue.coordinator.afterCompaction();
+        List<StateCall> sent = new ArrayList<>();
+        for (int turn = 0; turn < 150; turn++) {
+            long offset = random.nextInt(80);
+            var verdict = AcknowledgementType.values()[random.nextInt(AcknowledgementType.values().length)];
+            queue.partition.acknowledge(
+                    "java", List.of(new Acknowledgement(offset, offset, verdict)), any -> {}, queue.nowMs);
+            queue.fetch("java", random.nextInt(3), true);
+            queue.pass(1_000);
+            queue.partition.confirm(any -> {}, queue.nowMs);
+            sent.add(queue.partition.takeCall(queue.nowMs).orElseThrow());
+            StateCall call = sent.get(Math.max(0, sent.size() - 1 - random.nextInt(3)));
+            StateAnswer answer = queue.coordinator.call(call.request());
+            if (random.nextBoolean()) {
+                queue.partition.answered(call, answer, queue.nowMs);
+            }
+            if (turn == 50) {
+                backup = queue.coordinator.afterCompaction();
+            } else if (turn == 70) {
+                queue.coordinator = backup;
+            }
+            for (int i = 0; i < 3 && turn % 25 == 24; i++) {
+                queue.pass(1_000);
+                queue.sync();
+            }
+        }
+        return queue;
     }
 
     @Test
     void aRecordThatNoWorkerHasGotUsesUpNoDelivery() {
-        queue.fetch(new Demand("hangs", 1, true, true, false));
+        queue.fetch(new Demand("hangs", 1, true, true, false, true));
         queue.pass(TestQueue.LOCK_MS);
-        queue.fetch(new Demand("dies", 1, true, true, false));
+        queue.fetch(new Demand("dies", 1, true, true, false, true));
         queue.partition.release("dies", queue.nowMs);
         say(lease(HOUR_MS), Kind.UNUSED);
         queue.fetch(PROXY);
@@ -295,28 +442,28 @@ class LeasesTest {
             queue.say("java", Long.parseLong(range[0]), Long.parseLong(range[1]), AcknowledgementType.ACCEPT);
         }
 
-        assertThat(figures(0)).isEqualTo(new QueueFigures(0, 1, 1, 0, 0, -1, Drops.NONE));
+        assertThat(figures(0)).isEqualTo(new QueueFigures(0, 1, 1, 0, 0, -1, Drops.NONE, 0));
         assertThat(queue.tally().runs()).isEqualTo(3);
     }
 
     @Test
-    void delaysAreBoundedAndChosenOnesLeaveRoomForNewJobs() {
+    void aPartitionThatIsFullOfDelaysStopsDeliveringAndDelaysTheJobsThatAreOut() {
         queue.logEnd = 100_000;
-        queue.backoffMs = HOUR_MS;
-        for (int first = 0; first < DeliveryRules.MAX_CHOSEN_DELAYS; first += 1_000) {
-            queue.fetch("java", 1_000, true);
-            queue.say("java", first, first + 999, AcknowledgementType.RELEASE);
-        }
-        Lease lease = lease(HOUR_MS);
-        assertThat(say(lease, Kind.RELEASE, HOUR_MS, "")).isEqualTo(Status.TOO_MANY_DELAYS);
-        assertThat(say(lease, Kind.ACCEPT)).isEqualTo(Status.TAKEN);
-
-        while (!queue.fetch("java", 1_000, true).isEmpty()) {
-            queue.partition.release("java", queue.nowMs);
+        List<Lease> out = Stream.generate(() -> lease(HOUR_MS)).limit(1_999).toList();
+        for (int i = 0; i < DeliveryRules.MAX_DELAYED; i++) {
+            if (i == DeliveryRules.MAX_DELAYED - 1) {
+                assertThat(figures(0).heldBack()).isZero();
+            }
+            assertThat(say(lease(HOUR_MS), Kind.RELEASE, 60_000, "")).isEqualTo(Status.TAKEN);
         }
 
-        assertThat(figures(0).delayed()).isEqualTo(DeliveryRules.MAX_DELAYED);
-        assertThat(queue.partition.isFull()).isTrue();
+        assertThat(queue.fetch(PROXY)).isEmpty();
+        assertThat(out)
+                .allSatisfy(lease ->
+                        assertThat(say(lease, Kind.RELEASE, 60_000, "")).isEqualTo(Status.TAKEN));
+        assertThat(figures(0)).isEqualTo(new QueueFigures(88_001, 0, 11_999, 0, 0, -1, Drops.NONE, 88_001));
+        queue.pass(60_000);
+        assertThat(queue.fetch(PROXY)).containsExactly("0-0/2");
     }
 
     @Test
@@ -335,7 +482,7 @@ class LeasesTest {
                 new Acknowledgement(4, 4, AcknowledgementType.ACCEPT),
                 new Acknowledgement(5, 5, AcknowledgementType.RELEASE));
         queue.failOver();
-        QueueFigures expected = new QueueFigures(900, 1, 0, 2, 2, -1, new Drops(1, 1, 95));
+        QueueFigures expected = new QueueFigures(900, 1, 0, 2, 2, -1, new Drops(1, 1, 95), 0);
 
         assertThat(figures(100))
                 .as("before the share partition has seen the log start")

@@ -14,7 +14,7 @@ final class TestQueue implements SharePartition.Host {
     static final int LOCK_MS = 30_000;
     static final int MAX_BACKOFF_MS = 60_000;
 
-    final TestState coordinator = new TestState();
+    TestState coordinator = new TestState();
     final List<Receipt> receipts = new ArrayList<>();
     int batchRecords = 10;
     long logEnd = 1_000;
@@ -24,6 +24,8 @@ final class TestQueue implements SharePartition.Host {
     LongPredicate deliverable = offset -> true;
     int backoffMs;
     boolean storesLeases;
+    boolean writesChanges = true;
+    long writtenBatches;
     long nowMs;
     SharePartition partition;
     private int leaderEpoch;
@@ -47,7 +49,8 @@ final class TestQueue implements SharePartition.Host {
                 false,
                 backoffMs,
                 MAX_BACKOFF_MS,
-                storesLeases);
+                storesLeases,
+                storesLeases && writesChanges);
     }
 
     @Override
@@ -75,6 +78,9 @@ final class TestQueue implements SharePartition.Host {
 
     boolean answerOneCall() {
         Optional<StateCall> due = partition.takeCall(nowMs);
+        due.ifPresent(call -> writtenBatches += call.request() instanceof StateRequest.Write write
+                ? write.state().batches().size()
+                : 0);
         due.ifPresent(call -> partition.answered(call, coordinator.call(call.request()), nowMs));
         return due.isPresent();
     }

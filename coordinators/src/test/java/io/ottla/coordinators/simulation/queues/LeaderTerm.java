@@ -61,7 +61,8 @@ final class LeaderTerm implements SharePartition.Host {
                 false,
                 20,
                 50,
-                world.storesLeases());
+                world.storesLeases(),
+                world.writesChanges());
     }
 
     @Override

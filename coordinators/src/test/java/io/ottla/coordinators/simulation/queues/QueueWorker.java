@@ -36,7 +36,8 @@ final class QueueWorker {
                 1 + random.nextInt(10),
                 random.nextBoolean(),
                 world.storesLeases() && random.nextInt(3) == 0,
-                random.nextInt(5) == 0);
+                random.nextInt(5) == 0,
+                false);
         toLeader(leader -> {
             List<Acquired> acquired = leader.fetch(demand);
             if (!acquired.isEmpty()) {

@@ -55,6 +55,11 @@ final class QueueWorld implements Workload {
         return cluster().time().nowMs();
     }
 
+    /** Level 5 follows level 4 after a while. */
+    boolean writesChanges() {
+        return storesLeases() && nowMs() - raisedAtMs >= 1_000;
+    }
+
     boolean storesLeases() {
         // From level 4, the writer's number would fence a former leader too.
         return nowMs() >= raisedAtMs && keeps(QueueRule.FENCE_LEADERS);

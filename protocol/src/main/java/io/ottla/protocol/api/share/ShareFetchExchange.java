@@ -56,6 +56,9 @@ final class ShareFetchExchange {
     /** All workers of the REST proxy's fetch hold records. */
     private static final int IS_BUSY = 4;
 
+    /** The REST proxy runs only those records alone whose lease has expired before. */
+    private static final int TRUSTS_RELEASES = 8;
+
     private final ClusterView cluster;
     private final Broker broker;
     private final TrafficMetrics traffic;
@@ -69,6 +72,7 @@ final class ShareFetchExchange {
     private final Optional<Byte> wishes;
     private final boolean forLeases;
     private boolean throttled;
+    private volatile boolean hasSuspects;
 
     private record Part(ShareTarget target, PartitionData answer) {}
 
@@ -87,8 +91,11 @@ final class ShareFetchExchange {
         this.request = request;
         this.reply = reply;
         this.wishes = OwnField.of(request, 1).map(ByteBuffer::get);
-        this.forLeases =
-                (wishes.orElse((byte) 0) & WANTS_LEASES) != 0 && session.rules().storesLeases();
+        this.forLeases = wishes(WANTS_LEASES) && session.rules().storesLeases();
+    }
+
+    private boolean wishes(int bit) {
+        return (wishes.orElse((byte) 0) & bit) != 0;
     }
 
     /** Runs on the event loop, as the session's request. */
@@ -179,8 +186,9 @@ final class ShareFetchExchange {
                 request.maxRecords(),
                 request.shareAcquireMode() == RECORD_LIMIT,
                 forLeases,
-                (wishes.orElse((byte) 0) & IS_BUSY) != 0);
-        boolean cut = (wishes.orElse((byte) 0) & WANTS_CUT) != 0;
+                wishes(IS_BUSY),
+                wishes(TRUSTS_RELEASES));
+        boolean cut = wishes(WANTS_CUT);
         ShareFetch fetch = new ShareFetch(
                 handles(targets.stream()),
                 new FetchBudget(demand, request.minBytes(), maxBytes, true, cut),
@@ -214,6 +222,9 @@ final class ShareFetchExchange {
         PartitionData answer = Objects.requireNonNull(parts.get(delivered.id()))
                 .answer()
                 .setErrorCode(delivered.error().code());
+        if (delivered.suspect()) {
+            hasSuspects = true;
+        }
         LogSlice records = delivered.records();
         if (records != null) {
             answer.setRecords(new SliceRecords(records));
@@ -282,7 +293,7 @@ final class ShareFetchExchange {
         context.connection().eventLoop().execute(() -> timers.forEach(ClientConnection.Cancellable::cancel));
     }
 
-    /** Tells the REST proxy whether the records are to become leases, the delivery limit, and why there may be none. */
+    /** Tells the REST proxy whether the records are to become leases, from which delivery on they must run alone, and why there may be none. */
     private byte[] terms() {
         Emptiness emptiness = handles(parts.values().stream().map(Part::target)).stream()
                 .map(SharePartitionHandle::emptiness)
@@ -290,7 +301,10 @@ final class ShareFetchExchange {
                 .orElse(Emptiness.NO_RECORDS);
         return ByteBuffer.allocate(2 + Integer.BYTES)
                 .put((byte) (forLeases ? 1 : 0))
-                .putInt(session.rules().deliveryLimit())
+                .putInt(
+                        hasSuspects || !wishes(TRUSTS_RELEASES)
+                                ? session.rules().deliveryLimit()
+                                : Integer.MAX_VALUE)
                 .put((throttled ? Emptiness.THROTTLED : emptiness).code())
                 .array();
     }

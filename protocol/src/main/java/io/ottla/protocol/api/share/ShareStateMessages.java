@@ -53,16 +53,23 @@ final class ShareStateMessages {
     static Stream<StateRequest> requests(WriteShareGroupStateRequestData request) {
         return request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new StateRequest.Write(
+                        .map(partition -> write(
                                 new SharePartitionId(request.groupId(), topic.topicId(), partition.partition()),
-                                ShareTags.state(partition)
-                                        .orElseGet(() -> new StoredState(
-                                                partition.stateEpoch(),
-                                                partition.leaderEpoch(),
-                                                partition.startOffset(),
-                                                partition.stateBatches().stream()
-                                                        .map(ShareStateMessages::batch)
-                                                        .toList())))));
+                                partition)));
+    }
+
+    private static StateRequest.Write write(
+            SharePartitionId id, WriteShareGroupStateRequestData.PartitionData partition) {
+        return ShareTags.write(partition, id)
+                .orElseGet(() -> new StateRequest.Write(
+                        id,
+                        new StoredState(
+                                partition.stateEpoch(),
+                                partition.leaderEpoch(),
+                                partition.startOffset(),
+                                partition.stateBatches().stream()
+                                        .map(ShareStateMessages::batch)
+                                        .toList())));
     }
 
     /** An unknown state becomes one that cannot be stored either. */

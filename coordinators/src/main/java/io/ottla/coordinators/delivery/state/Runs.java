@@ -1,0 +1,134 @@
+package io.ottla.coordinators.delivery.state;
+
+import io.ottla.coordinators.share.state.DeliveryState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Runs that do not overlap. It keeps their counts and indexes as they change, so that no step goes through all of them. */
+final class Runs {
+    private final NavigableMap<Long, Run> all = new TreeMap<>();
+    private final NavigableMap<Long, Run> due = new TreeMap<>();
+    private final NavigableSet<Run> byDeadline = new TreeSet<>(
+            Comparator.comparingLong((Run run) -> run.standing().untilMs()).thenComparingLong(Run::first));
+
+    /** The first offsets of the runs that the coordinator may lack, each with the number of the change that has put it. */
+    private final NavigableMap<Long, Long> unstored = new TreeMap<>();
+
+    private long changes;
+    private long complete;
+    private long held;
+    private long leased;
+    private long delayed;
+    private long failed;
+    private long reasonChars;
+
+    /** Adds a run, in the place of one with the same first offset. */
+    void put(Run run) {
+        Run replaced = all.put(run.first(), run);
+        if (replaced != null) {
+            unindex(replaced);
+        }
+        count(run, 1);
+        unstored.put(run.first(), ++changes);
+        if (run.standing().isDue()) {
+            due.put(run.first(), run);
+        } else if (run.standing().untilMs() != 0) {
+            byDeadline.add(run);
+        }
+    }
+
+    void remove(Run run) {
+        all.remove(run.first());
+        unstored.remove(run.first());
+        unindex(run);
+        changes++;
+    }
+
+    private void unindex(Run run) {
+        count(run, -1);
+        due.remove(run.first());
+        byDeadline.remove(run);
+    }
+
+    private void count(Run run, int sign) {
+        long size = sign * run.size();
+        complete += run.state().isFinal() ? size : 0;
+        held += run.state() == DeliveryState.ACQUIRED ? size : 0;
+        leased += run.standing().isLeased() ? size : 0;
+        delayed += run.standing().isDelayed() ? size : 0;
+        failed += run.state() == DeliveryState.ARCHIVING ? size : 0;
+        reasonChars += (long) sign * run.standing().reason().length();
+    }
+
+    /** In order; a view. */
+    Collection<Run> all() {
+        return all.values();
+    }
+
+    @Nullable
+    Run first() {
+        return all.isEmpty() ? null : all.firstEntry().getValue();
+    }
+
+    /** The run that has this offset. */
+    @Nullable
+    Run at(long offset) {
+        Map.Entry<Long, Run> floor = all.floorEntry(offset);
+        return floor != null && floor.getValue().last() >= offset ? floor.getValue() : null;
+    }
+
+    /** The runs that overlap these offsets, in order and uncut; a view. */
+    Collection<Run> overlapping(long first, long last) {
+        return overlapping(all, first, last);
+    }
+
+    /** Those of them that may be delivered now. */
+    Collection<Run> due(long first, long last) {
+        return overlapping(due, first, last);
+    }
+
+    private Collection<Run> overlapping(NavigableMap<Long, Run> among, long first, long last) {
+        Run around = at(first);
+        return first > last
+                ? List.of()
+                : among.subMap(around == null ? first : around.first(), true, last, true)
+                        .values();
+    }
+
+    /** The run whose lock, lease or delay ends first. */
+    @Nullable
+    Run nextToEnd() {
+        return byDeadline.isEmpty() ? null : byDeadline.first();
+    }
+
+    /** How many changes there have been. */
+    long changes() {
+        return changes;
+    }
+
+    /** The runs that have changed since {@link #stored}, in order. They cover every offset whose run has changed. */
+    List<Run> unstored() {
+        return unstored.keySet().stream().map(all::get).toList();
+    }
+
+    /** The coordinator has the runs as they were after so many changes. */
+    void stored(long count) {
+        unstored.values().removeIf(change -> change <= count);
+    }
+
+    /** The length of the reasons that wait for their dead letters. */
+    long reasonChars() {
+        return reasonChars;
+    }
+
+    DeliveryTally tally(long start, long end) {
+        return new DeliveryTally(start, end, complete, held, leased, delayed, failed, all.size());
+    }
+}
