@@ -312,6 +312,11 @@ class LinkOperationsTest {
             // The keeper's next round is far away, so it cannot copy the setting first.
             json(WEST.tryLink("stale", EAST, "", Map.of("sync.interval.ms", "3600000")));
             WEST.awaitRecords("stale", "0:deleted");
+            // A mirror that is paused while it aligns does not know its lag.
+            soon(() -> assertThat(WEST.get(LINKS + "/stale/mirrors/stale")
+                            .path("state")
+                            .asText())
+                    .isEqualTo("MIRRORING"));
             WEST.act("stale", "pause");
             EAST.configure("stale", "delete.retention.ms", "1");
             result(producer.send(new ProducerRecord<>("stale", key, null)));
