@@ -19,6 +19,7 @@ import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.protocol.quota.Quotas;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.check.CheckPart;
+import io.ottla.server.health.BrokerHealth;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
 import io.ottla.server.health.WarningsCheck;
@@ -101,6 +102,7 @@ final class NodeHttp {
             ActorSystem<?> system,
             BrokerNode<NodeCoordinators> broker,
             PortSecurity security,
+            BrokerHealth health,
             List<HealthCheck> nodeChecks,
             Sockets sockets,
             RequestMetrics metrics,
@@ -121,7 +123,8 @@ final class NodeHttp {
                 security,
                 resources,
                 options.dataDir(),
-                Quotas.of(Broker.of(broker), metrics.quotas())::charge);
+                Quotas.of(Broker.of(broker), metrics.quotas())::charge,
+                health::isStarting);
         List<HealthCheck> checks = new ArrayList<>(nodeChecks);
         checks.add(resources.add(
                 OwnNameCheck.start(clients.bootstrap().nodeAddress().host())));

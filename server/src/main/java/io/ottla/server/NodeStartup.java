@@ -193,7 +193,7 @@ final class NodeStartup {
                 : List.of(health);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
-                .start(system, broker, security, checks, node.port().sockets(), metrics, http);
+                .start(system, broker, security, health, checks, node.port().sockets(), metrics, http);
         Awaits.doneUnlessEnded(serving, system.getWhenTerminated());
         if (!secured) {
             security.start(Broker.of(broker));

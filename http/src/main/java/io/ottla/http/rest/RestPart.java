@@ -130,6 +130,7 @@ public final class RestPart implements Part {
                 .readMemory(readMemory(node))
                 .meters(node.meters())
                 .allows(node::allows)
+                .isStarting(node::isStarting)
                 .ignoreResets(settings.getBoolean("consumer.ignore.resets"))
                 .build();
     }

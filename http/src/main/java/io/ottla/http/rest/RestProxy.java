@@ -10,6 +10,7 @@ import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.kafka.TopicDirectory;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.queue.Acknowledgements;
+import io.ottla.http.rest.queue.QueueStreams;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.stream.ReaderPool;
@@ -119,6 +120,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
                     service,
                     leasing,
                     acknowledgements,
+                    new QueueStreams(leasing, kafka.settings(), system),
                     formats));
             all.addAll(V2Endpoints.of(acting, sending, service, formats));
             return all;

@@ -14,18 +14,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A record that fails until its delivery limit costs no other record a delivery. */
+/** A record that fails until its delivery limit costs no other record a delivery, and a worker that stops costs none at all. */
 @Tag("faults")
 @Tag("part:queues")
 class LastDeliveriesTest {
@@ -126,13 +130,15 @@ class LastDeliveriesTest {
     void aLastDeliveryWaitsForAnIdleWorkerAndStopsNoOtherJob() throws Exception {
         QueueCalls queue = queue("passed", 1, "share.delivery.count.limit", "3");
         queue.produce("long", "poison");
+        JsonNode taken = queue.lease(1, HOUR).get(0);
+        JsonNode poison = leaseAfterTwoExpiries(queue);
+        queue.settle(1, taken, "release?begun=false");
+        await().until(() -> queue.describe(1).path("delayed").asInt() == 0);
         try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=10&" + HOUR)) {
             JsonNode longJob = nextJob(socket);
-            for (int count = 1; count <= 2; count++) {
-                JsonNode poison = nextJob(socket);
-                assertThat(delivery(poison)).isEqualTo("poison " + count);
-                queue.settle(1, poison, "release");
-            }
+            assertThat(delivery(longJob)).isEqualTo("long 1");
+            queue.settle(1, poison, "release?begun=false");
+            await().until(() -> queue.describe(1).path("delayed").asInt() == 0);
 
             queue.produceNumbered(100, 1);
             for (int job = 0; job < 100; job++) {
@@ -151,40 +157,101 @@ class LastDeliveriesTest {
     void aLastDeliveryReachesAStreamThatAlwaysHasALongJob() throws Exception {
         QueueCalls queue = queue("busy", 1, "share.delivery.count.limit", "3", "share.record.lock.duration.ms", "1000");
         queue.produce("poison");
+        JsonNode poison = leaseAfterTwoExpiries(queue);
         queue.produceNumbered(1_000, 1);
         try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=3&" + HOUR)) {
-            for (JsonNode job = nextJob(socket); !delivery(job).equals("poison 3"); job = nextJob(socket)) {
+            JsonNode job = nextJob(socket);
+            queue.settle(1, poison, "release?begun=false");
+            for (; !delivery(job).equals("poison 3"); job = nextJob(socket)) {
                 int number = job.path("offset").asInt();
                 assertThat(number).as("jobs that pass the last delivery").isLessThan(40);
-                if (number == 0) {
-                    queue.settle(1, job, "release");
-                } else {
-                    acceptAfter(1_500 + number % 3 * 700L, queue, job);
-                }
+                acceptAfter(1_500 + number % 3 * 700L, queue, job);
             }
         }
     }
 
     @Test
-    void newJobsGetTurnsAmongManyLastDeliveries() throws Exception {
+    void jobsThatWereAlwaysReleasedFillAStreamOnTheirLastDelivery() throws Exception {
         QueueCalls queue = queue("outage", 1, "share.delivery.count.limit", "3");
-        queue.produceNumbered(100, 1);
-        for (int round = 0; round < 2; round++) {
-            List<JsonNode> failing = new ArrayList<>();
-            while (failing.size() < 100) {
-                failing.addAll(queue.lease(1, "max_records=100"));
-            }
-            failing.forEach(job -> queue.settle(1, job, "release"));
-        }
-        queue.produce("new");
-
+        queue.produceNumbered(40, 1);
         try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=50&" + HOUR)) {
-            int lastDeliveries = 0;
-            for (JsonNode job = nextJob(socket); !delivery(job).equals("new 1"); job = nextJob(socket)) {
-                assertThat(++lastDeliveries).isLessThan(60);
-                acceptAfter(200, queue, job);
+            for (int count = 1; count <= 3; count++) {
+                List<JsonNode> held = new ArrayList<>();
+                while (held.size() < 40) {
+                    held.add(nextJob(socket));
+                }
+                int expected = count;
+                assertThat(held).allMatch(job -> job.path("delivery_count").asInt() == expected);
+                if (count < 3) {
+                    held.forEach(job -> queue.settle(1, job, "release"));
+                }
             }
+            queue.produce("new");
+            assertThat(delivery(nextJob(socket))).isEqualTo("new 1");
         }
+    }
+
+    @Test
+    void aDrainedSocketGetsNoJobsAndStillTakesVerdicts() throws Exception {
+        QueueCalls queue = queue("drained", 1);
+        queue.produce("a", "b", "c");
+        try (SocketClient socket = SocketClient.open(nodes.httpUrl(1) + queue.records + "?max_records=2&" + HOUR)) {
+            JsonNode a = nextJob(socket);
+            JsonNode b = nextJob(socket);
+
+            socket.send("{\"type\": \"drain\"}");
+            assertThat(socket.next().toString()).isEqualTo("{\"drained\":true}");
+            socket.send("{\"receipt\":" + b.path("receipt") + ",\"begun\":false}");
+            assertThat(socket.next().path("message").asText()).contains("Only RELEASE takes begun=false");
+            socket.send("{\"receipt\":" + a.path("receipt") + "}");
+            assertThat(socket.next().path("error_code").asInt()).isEqualTo(200);
+            socket.send("{\"receipt\":" + b.path("receipt") + ",\"type\":\"RELEASE\",\"begun\":false}");
+            assertThat(socket.next().path("error_code").asInt()).isEqualTo(200);
+
+            assertThat(List.of(delivery(queue.leaseOne(1)), delivery(queue.leaseOne(2))))
+                    .containsExactlyInAnyOrder("b 1", "c 1");
+        }
+        for (String id : List.of("nonsense", "2-" + UUID.randomUUID())) {
+            QueueCalls.assertRefused(
+                    queue.at(1).post(queue.group + "/streams/" + id + "/drain", ""), 40403, "no open stream");
+        }
+    }
+
+    @Test
+    void theAgeOfAQueueOutlastsTheRecordOfItsOldestLease() throws Exception {
+        QueueCalls queue = queue("aged", 1);
+        queue.produce("held", "waiting");
+        queue.lease(1, HOUR);
+
+        admin.deleteRecords(Map.of(new TopicPartition("aged", 0), RecordsToDelete.beforeOffset(1)))
+                .all()
+                .get();
+
+        assertThat(queue.describe(1).path("oldest_age_ms").isNumber()).isTrue();
+    }
+
+    @Test
+    void aNodeThatStartsRefusesCallsToQueuesAtOnce() throws Exception {
+        QueueCalls queue = queue("starting", 1);
+        queue.produce("job");
+        AtomicBoolean starting = new AtomicBoolean(true);
+        try (ProxyNode node = new ProxyNode(nodes.bootstrapServers(), settings -> settings.isStarting(starting::get))) {
+            QueueCalls.assertRefused(node.client().get(queue.records), 50302, "The node is starting");
+            QueueCalls.assertRefused(
+                    node.client().post(queue.group + "/receipts/any/accept", ""), 50302, "The node is starting");
+
+            starting.set(false);
+            assertThat(node.client().get(queue.records).json().path("data")).hasSize(1);
+        }
+    }
+
+    /** The next record, on its third delivery. */
+    private static JsonNode leaseAfterTwoExpiries(QueueCalls queue) {
+        queue.lease(1, "lease_ms=1000");
+        queue.lease(1, "lease_ms=1000");
+        JsonNode third = queue.lease(1, HOUR).get(0);
+        assertThat(third.path("delivery_count").asInt()).isEqualTo(3);
+        return third;
     }
 
     private static void acceptAfter(long workMs, QueueCalls queue, JsonNode job) {

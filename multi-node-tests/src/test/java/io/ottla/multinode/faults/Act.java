@@ -91,6 +91,9 @@ enum Act {
     MOVE_FOLDER(scripted(HabitActs::moveFolder)),
     ADD_FOREIGN_FILES(scripted(HabitActs::addForeignFiles)),
     DELETE_OLD_SEGMENTS(scripted(HabitActs::deleteOldSegments)),
+    DELAY_JOBS(scripted(QueueActs::delayJobs), Need.RAISED_LEVEL),
+    REPLACE_WORKERS(scripted(QueueActs::replaceWorkers), Need.RAISED_LEVEL),
+
     UPGRADE(scripted(UpgradeActs::roll)),
     RAISE_LEVEL(scripted(UpgradeActs::raiseLevel));
 

@@ -1,5 +1,7 @@
 package io.ottla.multinode.workload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -10,9 +12,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +24,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** The calls of a queue's HTTP workers. Each goes to a random node, as through a load balancer. Thread-safe. */
@@ -84,6 +89,89 @@ final class HttpWorkers {
                     .build());
         }
         return answer;
+    }
+
+    /** Repeats the same verdict on many jobs until each outcome is known. {@code fields} are JSON, as in an entry of the list. */
+    void sayAll(List<JsonNode> jobs, String fields) throws InterruptedException {
+        String body = jobs.stream()
+                .map(job -> "{\"receipt\":" + job.path("receipt") + "," + fields + "}")
+                .collect(Collectors.joining(",", "{\"acknowledgements\":[", "]}"));
+        List<String> codes = List.of("503");
+        while (!jobs.isEmpty() && (codes.isEmpty() || codes.stream().anyMatch(code -> code.startsWith("503")))) {
+            codes = call(to(group + "/acknowledgements")
+                            .header("Content-Type", "application/json")
+                            .POST(HttpRequest.BodyPublishers.ofString(body))
+                            .build())
+                    .findValuesAsText("error_code");
+        }
+        assertThat(codes)
+                .as("the outcomes of %s", fields)
+                .allMatch(code -> jobs.isEmpty() || code.equals("200") || code.equals("40903"));
+    }
+
+    /** The queue's description; missing if it fails. */
+    JsonNode describe() throws InterruptedException {
+        JsonNode answer =
+                call(to(records.substring(0, records.indexOf("/records"))).build());
+        return answer.has("waiting") ? answer : MissingNode.getInstance();
+    }
+
+    /** A stream that is open. */
+    interface OpenStream {
+        /** Stops new jobs, and returns when the last one has come. */
+        void drain() throws Exception;
+    }
+
+    /** Opens a stream of JSON lines. It is drained through any node. */
+    OpenStream openLines(String query, Consumer<JsonNode> got) throws Exception {
+        var response = http.send(
+                to(records + query)
+                        .timeout(ClusterOfProcesses.WITHIN)
+                        .header("Accept", "application/x-ndjson")
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+        String id = response.headers().firstValue("Ottla-Stream-Id").orElseThrow();
+        CompletableFuture<?> ended = CompletableFuture.runAsync(
+                () -> response.body()
+                        .filter(line -> !line.isBlank())
+                        .map(HttpWorkers::parse)
+                        .forEach(got),
+                work -> new Thread(work, "a worker's stream").start());
+        return () -> {
+            HttpRequest drain = to(group + "/streams/" + id + "/drain")
+                    .timeout(ClusterOfProcesses.WITHIN)
+                    .POST(HttpRequest.BodyPublishers.noBody())
+                    .build();
+            assertThat(call(drain).toString()).isEqualTo("{\"error_code\":200}");
+            ended.get(ClusterOfProcesses.WITHIN.toSeconds(), TimeUnit.SECONDS);
+        };
+    }
+
+    /** Opens a WebSocket. */
+    OpenStream openSocket(String query, Consumer<JsonNode> got) throws Exception {
+        CompletableFuture<JsonNode> drained = new CompletableFuture<>();
+        StringBuilder text = new StringBuilder();
+        WebSocket.Listener listener = new WebSocket.Listener() {
+            @Override
+            public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+                text.append(part);
+                if (last) {
+                    JsonNode message = parse(text.toString());
+                    text.setLength(0);
+                    (message.has("drained") ? (Consumer<JsonNode>) drained::complete : got).accept(message);
+                }
+                socket.request(1);
+                return null;
+            }
+        };
+        URI address = URI.create(to(records + query).build().uri().toString().replaceFirst("http", "ws"));
+        WebSocket socket =
+                http.newWebSocketBuilder().buildAsync(address, listener).get();
+        return () -> {
+            socket.sendText("{\"type\":\"DRAIN\"}", true).get();
+            drained.get(ClusterOfProcesses.WITHIN.toSeconds(), TimeUnit.SECONDS);
+            socket.sendClose(WebSocket.NORMAL_CLOSURE, "").get();
+        };
     }
 
     /** Opens a stream, and acknowledges nothing. Returns when the node has ended it, or after a while. */

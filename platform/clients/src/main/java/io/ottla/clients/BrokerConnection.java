@@ -22,7 +22,9 @@ public final class BrokerConnection {
     private final Node node;
     private final Executor replies;
     private final Queue<Unsent> unsent = new ArrayDeque<>();
+    private final Consumer<KafkaException> unreachable;
     private boolean begun;
+    private boolean established;
     private @Nullable KafkaException failure;
 
     private record Unsent(
@@ -31,7 +33,8 @@ public final class BrokerConnection {
             Consumer<AbstractResponse> answered,
             Consumer<KafkaException> failed) {}
 
-    BrokerConnection(KafkaClient client, Node node, Executor replies) {
+    BrokerConnection(KafkaClient client, Node node, Executor replies, Consumer<KafkaException> unreachable) {
+        this.unreachable = unreachable;
         this.client = client;
         this.node = node;
         this.replies = replies;
@@ -65,7 +68,11 @@ public final class BrokerConnection {
 
     void flush() {
         if (failure == null && client.connectionFailed(node)) {
-            end(Objects.requireNonNullElseGet(client.authenticationException(node), this::broken));
+            KafkaException cause = Objects.requireNonNullElseGet(client.authenticationException(node), this::broken);
+            if (!established) {
+                unreachable.accept(cause);
+            }
+            end(cause);
         }
         if (failure != null) {
             refuseUnsent(failure);
@@ -73,6 +80,7 @@ public final class BrokerConnection {
         }
         begun = true;
         long nowMs = Time.SYSTEM.milliseconds();
+        established |= client.isReady(node, nowMs);
         while (!client.connectionFailed(node) && client.ready(node, nowMs) && !unsent.isEmpty()) {
             Unsent next = unsent.remove();
             client.send(

@@ -48,6 +48,9 @@ public interface PartContext {
     /** New schemas get ids above this one, because the cluster has gone back in time; 0 if it never has. */
     int skippedSchemaIds();
 
+    /** Whether the node's Kafka port does not answer yet. Requests of the part's clients may wait until it does. */
+    boolean isStarting();
+
     /** Whether this node has a role, such as {@code registry}. */
     boolean hasRole(String role);
 

@@ -42,6 +42,11 @@ public final class BrokerHealth implements HealthCheck {
         phase = Phase.SERVING;
     }
 
+    /** Whether {@link #serving} is still to come. */
+    public boolean isStarting() {
+        return phase == Phase.STARTING;
+    }
+
     /** Reports not ready, and blocks for {@code ottla.shutdown.drain.ms} so that load balancers notice. */
     public void drain() {
         phase = Phase.STOPPING;

@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -61,6 +62,7 @@ public final class NodeParts {
     private final NodeResources resources;
     private final Path dataDirectory;
     private final ByteMeters meters;
+    private final BooleanSupplier isStarting;
     private final List<MultiCollector> exported = new CopyOnWriteArrayList<>();
     private final EndpointTimings timings = new EndpointTimings();
     private final Map<String, ClusterClients> clientsByPart = new ConcurrentHashMap<>();
@@ -76,7 +78,9 @@ public final class NodeParts {
             PortSecurity security,
             NodeResources resources,
             Path dataDirectory,
-            ByteMeters meters) {
+            ByteMeters meters,
+            BooleanSupplier isStarting) {
+        this.isStarting = isStarting;
         this.meters = meters;
         this.dataDirectory = dataDirectory;
         this.system = system;
@@ -203,6 +207,11 @@ public final class NodeParts {
             return (clients.actsForUsers() || UserConnection.isSecured(settings))
                     ? UserConnection.of(settings, advertised, withPassword, NodeParts.this::authoritiesOf)
                     : clients.connection();
+        }
+
+        @Override
+        public boolean isStarting() {
+            return isStarting.getAsBoolean();
         }
 
         @Override

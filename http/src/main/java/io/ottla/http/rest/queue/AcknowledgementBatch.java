@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
 /**
- * What a member says about the offsets from {@code first} to {@code lastOffset}.
+ * An acknowledgement of the offsets from {@code first} to {@code lastOffset}.
  *
  * @param type the number of an {@link AcknowledgeType}, 0 for a gap, or {@link #UNUSED}
  * @param lease empty if no worker has the records
@@ -28,8 +28,8 @@ record AcknowledgementBatch(
         return new AcknowledgementBatch(first, lastOffset, (byte) 0, Optional.empty(), new CompletableFuture<>());
     }
 
-    /** Gives back records that no worker takes. */
-    static AcknowledgementBatch release(Place first, long lastOffset) {
+    /** Returns records that no worker has got to their partition. Their delivery does not count. */
+    static AcknowledgementBatch unused(Place first, long lastOffset) {
         return new AcknowledgementBatch(first, lastOffset, UNUSED, Optional.empty(), new CompletableFuture<>());
     }
 
@@ -41,7 +41,7 @@ record AcknowledgementBatch(
         result.completeExceptionally(refusal);
     }
 
-    /** Ends a delivery of records that the node cannot read. It counts. */
+    /** Releases records that the node cannot read. Their delivery counts, so that they reach the delivery limit. */
     static AcknowledgementBatch failed(Place first, long lastOffset) {
         return new AcknowledgementBatch(
                 first, lastOffset, AcknowledgeType.RELEASE.id, Optional.empty(), new CompletableFuture<>());

@@ -20,8 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledgements of one session. One request is in flight at a time, and those that come meanwhile share the next. A broker takes all
- * of a partition's or none. So after a refusal each is sent alone, and one late worker does not fail the others.
+ * Sends the acknowledgements of one share session. One request is in flight at a time, and those that come meanwhile share the next.
+ * A broker applies all acknowledgements of a partition or none. After a refusal each is sent alone, so that one late worker fails no other.
  */
 final class AcknowledgementSender {
     private static final int NO_PARTITION = -1;
@@ -37,8 +37,8 @@ final class AcknowledgementSender {
         this.member = member;
     }
 
-    /** A request that acknowledges nothing. No other is sent until it is answered. */
-    ShareAcknowledgeRequestData nothing() {
+    /** An empty request that keeps the session's connection open. No other request is sent until it is answered. */
+    ShareAcknowledgeRequestData emptyRequest() {
         sent.put(NO_PARTITION, new TreeMap<>());
         return new ShareAcknowledgeRequestData()
                 .setGroupId(member.queue().group())
@@ -87,7 +87,7 @@ final class AcknowledgementSender {
                 .setAcknowledgeTypes(List.of(acknowledgement.type()));
     }
 
-    /** The lease may have ended while the acknowledgement waited. */
+    /** Refuses the acknowledgement if its lease has ended while it waited, and returns whether it did. */
     private boolean isRefused(AcknowledgementBatch acknowledgement, long nowMs) {
         boolean over = acknowledgement
                 .lease()
@@ -152,7 +152,7 @@ final class AcknowledgementSender {
 
     private void refused(AcknowledgementBatch acknowledgement, Errors error, @Nullable String message) {
         alone.remove(acknowledgement);
-        String words = QueueErrors.words(error, message);
+        String words = QueueErrors.messageOf(error, message);
         if (acknowledgement.renews() && error == Errors.INVALID_RECORD_STATE) {
             // A group may forbid renewals, and then the lease goes on.
             acknowledgement.refuse(QueueErrors.notRenewed(words));
@@ -167,12 +167,12 @@ final class AcknowledgementSender {
                     case NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH ->
                         QueueErrors.leaseOver("the partition has a new leader, so the record may be delivered again");
                     default ->
-                        QueueErrors.lasting(member.queue(), error, message)
+                        QueueErrors.nonRetriable(member.queue(), error, message)
                                 .orElseGet(() -> QueueErrors.unconfirmed(words));
                 });
     }
 
-    /** The session has ended, with this refusal for the request in flight. */
+    /** Fails all acknowledgements, because the session has ended. Those in flight get this refusal. */
     void end(HttpError refusal) {
         inFlight().forEach(acknowledgement -> acknowledgement.refuse(refusal));
         unsent.forEach(acknowledgement -> acknowledgement.refuse(QueueErrors.noLease()));

@@ -26,7 +26,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Takes acknowledgements on any node, and passes each to its partition, or to the node whose session keeps its lease. Thread-safe. */
 public final class Acknowledgements {
-    private static final int TAKEN = 200;
+    /** The {@code error_code} of a call that has succeeded. */
+    public static final int TAKEN = 200;
+
     private static final long MAX_ANSWER_BYTES = 1 << 20;
     private static final long ANSWER_TIMEOUT_MS = 10_000;
 
@@ -34,10 +36,10 @@ public final class Acknowledgements {
     private final PeerNodes peers;
     private final PeerClient client;
 
-    /** What a worker says about the record of a receipt. */
-    public record Said(String receipt, Verdict verdict) {}
+    /** A worker's verdict on the record of a receipt. */
+    public record ReceiptVerdict(String receipt, Verdict verdict) {}
 
-    /** Serves the leases of these queues itself. */
+    /** Handles the leases of this node through these queues, and forwards the others. */
     public Acknowledgements(Queues queues, RestSettings settings, ActorSystem<?> system) {
         this.queues = queues;
         this.peers = settings.peers();
@@ -45,63 +47,63 @@ public final class Acknowledgements {
     }
 
     /**
-     * One outcome for each, in their order: {@code error_code} 200, with {@code lease_ms} for a renewal, or an error with its {@code message}.
+     * Applies the verdicts. Returns an outcome for each, in their order: {@code error_code} 200, with {@code lease_ms} for a renewal, or an error with its {@code message}.
      *
      * @param path where another node takes a list of acknowledgements for this group
      */
-    public CompletionStage<List<ObjectNode>> send(Call call, String group, String path, List<Said> all) {
+    public CompletionStage<List<ObjectNode>> send(Call call, String group, String path, List<ReceiptVerdict> all) {
         NodeKey key = peers.key();
         NodeKey leaseKey = peers.leaseKey();
         List<CompletableFuture<ObjectNode>> outcomes = new ArrayList<>();
-        Map<Integer, List<Passed>> elsewhere = new HashMap<>();
-        for (Said said : all) {
+        Map<Integer, List<Forwarded>> elsewhere = new HashMap<>();
+        for (ReceiptVerdict entry : all) {
             CompletableFuture<ObjectNode> outcome = new CompletableFuture<>();
             outcomes.add(outcome);
-            Optional<StoredLease> stored = StoredLease.verified(leaseKey, said.receipt(), call.caller(), group);
+            Optional<StoredLease> stored = StoredLease.verified(leaseKey, entry.receipt(), call.caller(), group);
             LeaseReceipt receipt = stored.isPresent()
                     ? null
-                    : LeaseReceipt.verified(key, said.receipt(), call.caller(), group)
+                    : LeaseReceipt.verified(key, entry.receipt(), call.caller(), group)
                             .orElse(null);
             if (stored.isPresent()) {
-                tell(queues.say(call.caller(), group, stored.get(), said.verdict()), outcome);
+                complete(queues.sendVerdict(call.caller(), group, stored.get(), entry.verdict()), outcome);
             } else if (receipt == null) {
                 outcome.complete(refused(HttpError.coded(
                         QueueErrors.BAD_RECEIPT,
                         "The receipt is not valid: this cluster did not give it to " + Caller.principal(call.caller())
                                 + " for the group " + group)));
-            } else if (said.verdict().needsStoredLease()) {
+            } else if (entry.verdict().needsStoredLease()) {
                 outcome.complete(refused(QueueErrors.needsStoredLeases()));
             } else if (receipt.node() == peers.ownId()) {
-                tell(queues.acknowledge(receipt, said.verdict().type()), outcome);
+                complete(queues.acknowledge(receipt, entry.verdict().type()), outcome);
             } else if (PassedCall.isOne(call.request())) {
                 outcome.complete(unreachable(
                         receipt.node(), "its address leads to another node; check ottla.http.advertised.url"));
             } else {
                 elsewhere
                         .computeIfAbsent(receipt.node(), unused -> new ArrayList<>())
-                        .add(new Passed(said, outcome));
+                        .add(new Forwarded(entry, outcome));
             }
         }
-        elsewhere.forEach((node, passed) -> pass(call, node, path, passed));
+        elsewhere.forEach((node, forwarded) -> forward(call, node, path, forwarded));
         return CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new))
                 .thenApplyAsync(
                         done -> outcomes.stream().map(CompletableFuture::join).toList(),
                         call.system().executionContext());
     }
 
-    private static void tell(CompletionStage<Integer> result, CompletableFuture<ObjectNode> outcome) {
+    private static void complete(CompletionStage<Integer> result, CompletableFuture<ObjectNode> outcome) {
         result.whenComplete((leaseMs, failure) ->
                 outcome.complete(failure == null ? taken(leaseMs) : refused((HttpError) Futures.unwrap(failure))));
     }
 
-    private record Passed(Said said, CompletableFuture<ObjectNode> outcome) {}
+    private record Forwarded(ReceiptVerdict entry, CompletableFuture<ObjectNode> outcome) {}
 
-    private void pass(Call call, int node, String path, List<Passed> passed) {
+    private void forward(Call call, int node, String path, List<Forwarded> forwarded) {
         ObjectNode body = Json.object();
         ArrayNode list = body.putArray("acknowledgements");
-        passed.forEach(one -> list.addObject()
-                .put("receipt", one.said().receipt())
-                .put("type", one.said().verdict().type().name()));
+        forwarded.forEach(one -> list.addObject()
+                .put("receipt", one.entry().receipt())
+                .put("type", one.entry().verdict().type().name()));
         HttpRequest request = HttpRequest.POST(path).withEntity(ContentTypes.APPLICATION_JSON, Json.bytes(body));
         client.send(node, path, request, call.caller())
                 .thenCompose(response -> client.body(response, MAX_ANSWER_BYTES, ANSWER_TIMEOUT_MS))
@@ -110,8 +112,9 @@ public final class Acknowledgements {
                             ? Json.parse(bytes).orElseGet(Json::object)
                             : Json.object()
                                     .put("message", Futures.unwrap(failure).getMessage());
-                    for (int i = 0; i < passed.size(); i++) {
-                        passed.get(i)
+                    for (int i = 0; i < forwarded.size(); i++) {
+                        forwarded
+                                .get(i)
                                 .outcome()
                                 .complete(
                                         answer.path("data").path(i) instanceof ObjectNode outcome

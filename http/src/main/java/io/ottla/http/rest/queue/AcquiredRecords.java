@@ -36,7 +36,12 @@ final class AcquiredRecords implements AutoCloseable {
     /** Whether a batch has failed since the last record. Its offsets are not gaps. */
     private boolean afterFailure;
 
-    /** The acknowledgements are on acquired offsets that hold no record, as after compaction, and on released ones. {@code unreadable} gets the offsets of damaged batches. */
+    /**
+     * The records of one partition's response.
+     *
+     * @param acknowledgements gets the acquired offsets that have no record, as after compaction, and those that are returned unread
+     * @param unreadable gets the offsets of damaged batches
+     */
     AcquiredRecords(
             String topic,
             ShareFetchResponseData.PartitionData answer,
@@ -113,11 +118,11 @@ final class AcquiredRecords implements AutoCloseable {
 
     /** Gives back the records that were not read. */
     void releaseRest() {
-        settle(Long.MAX_VALUE, (first, last) -> acknowledgements.accept(AcknowledgementBatch.release(first, last)));
+        settle(Long.MAX_VALUE, (first, last) -> acknowledgements.accept(AcknowledgementBatch.unused(first, last)));
         close();
     }
 
-    /** Hands over the acquired offsets below this one that were not read, a stretch at a time. */
+    /** Passes each range of acquired, unread offsets below this one to {@code unread}. */
     private void settle(long offset, ObjLongConsumer<Place> unread) {
         for (; range < ranges.size(); range++) {
             long first = Math.max(nextOffset, ranges.get(range).firstOffset());

@@ -2,7 +2,7 @@ package io.ottla.http.rest.queue;
 
 import java.util.Locale;
 
-/** Why a lease request has got nothing, in the order of the protocol's numbers. Of several causes, the last one here is told. */
+/** Why a lease request has got no records, in the order of the protocol's numbers. If several apply, the worker gets the last in this list. */
 public enum Emptiness {
     NO_RECORDS,
     ALL_HELD,
@@ -11,7 +11,7 @@ public enum Emptiness {
     LOADING,
     LIMIT_REACHED,
     THROTTLED,
-    /** A leader does not tell. */
+    /** A leader gives no reason. */
     UNKNOWN;
 
     static Emptiness of(int number) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a fetch has brought, and no worker has taken yet. */
+/** The records of one fetch that no worker has taken yet. */
 final class FetchedRecords implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(FetchedRecords.class);
 
@@ -23,7 +23,7 @@ final class FetchedRecords implements AutoCloseable {
     final int lockMs;
     final LeaderTerms terms;
 
-    /** Why partitions gave nothing. */
+    /** The errors of the partitions that returned no records. */
     final List<String> failures = new ArrayList<>();
 
     private final MemberContext member;
@@ -73,9 +73,9 @@ final class FetchedRecords implements AutoCloseable {
         return place(Objects.requireNonNull(ahead));
     }
 
-    /** Whether the next record's failure would be its last. Only after {@link #hasNext}. */
-    boolean nextIsLastDelivery() {
-        return Objects.requireNonNull(ahead).deliveryCount().orElseThrow() >= terms.lastDelivery();
+    /** Whether the next record needs a worker without other leases. Only after {@link #hasNext}. */
+    boolean nextMustRunAlone() {
+        return Objects.requireNonNull(ahead).deliveryCount().orElseThrow() >= terms.aloneFromDelivery();
     }
 
     /** Only after {@link #hasNext}. */
@@ -92,23 +92,23 @@ final class FetchedRecords implements AutoCloseable {
                 if (!(record instanceof OversizedRecord oversized)) {
                     return record;
                 }
-                passOver(records, "offset " + record.offset() + ": " + oversized.reason());
+                skipUnreadable(records, "offset " + record.offset() + ": " + oversized.reason());
                 fail(place(record), record.offset());
             } catch (KafkaException unreadable) {
-                passOver(records, String.valueOf(unreadable.getMessage()));
+                skipUnreadable(records, String.valueOf(unreadable.getMessage()));
             }
         }
     }
 
-    /** A lock that was to become a lease would end with the session without being counted, and its record would never fail. */
+    /** Counts a delivery for unreadable records. The end of a lock that was to become a lease counts none, so they would come again without end. */
     private void fail(Place first, long lastOffset) {
         if (terms.holdsLeases()) {
             acknowledgements.add(AcknowledgementBatch.failed(first, lastOffset));
         }
     }
 
-    /** At the delivery limit, the records that are passed over count as failed. */
-    private void passOver(AcquiredRecords records, String why) {
+    /** Skips records that cannot be read. They fail when they reach the delivery limit. */
+    private void skipUnreadable(AcquiredRecords records, String why) {
         log.warn(
                 "share group {} cannot read a batch of {}-{}: {}",
                 member.queue().group(),
@@ -118,10 +118,10 @@ final class FetchedRecords implements AutoCloseable {
         failures.add("partition " + records.partition + ": " + why);
     }
 
-    /** Gives back what is left. That costs no record a delivery. */
+    /** Returns the remaining records to their partitions. Their delivery does not count. */
     void release() {
         if (ahead != null) {
-            acknowledgements.add(AcknowledgementBatch.release(place(ahead), ahead.offset()));
+            acknowledgements.add(AcknowledgementBatch.unused(place(ahead), ahead.offset()));
         }
         partitions.forEach(AcquiredRecords::releaseRest);
         close();

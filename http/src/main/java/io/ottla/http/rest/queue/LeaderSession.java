@@ -23,8 +23,8 @@ import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member's share session at one leader. It has its own connection, because a broker answers in order and a fetch may wait. It ends with
- * that connection, and so do its locks.
+ * A member's share session at one leader. It has its own connection, because a broker answers in order and a fetch may wait.
+ * The session and its locks end with that connection.
  */
 final class LeaderSession {
     private static final int TIMEOUT_MS = 20_000;
@@ -37,14 +37,14 @@ final class LeaderSession {
     private static final long KEEP_ALIVE_MS = 1_000;
 
     final Node leader;
-    final FetchBackoff pace;
+    final FetchBackoff backoff;
     final AcknowledgementSender acknowledgements;
 
     private final MemberContext member;
     private final Uuid topicId;
     private final BrokerConnection connection;
     private FetchedRecords fetched;
-    private Set<Integer> told = Set.of();
+    private Set<Integer> inSession = Set.of();
     private int epoch;
     private long sentAtMs;
     private Fetching fetching = Fetching.NO;
@@ -57,14 +57,14 @@ final class LeaderSession {
         WAITING
     }
 
-    LeaderSession(MemberContext member, Uuid topicId, Node leader, FetchBackoff pace) {
+    LeaderSession(MemberContext member, Uuid topicId, Node leader, FetchBackoff backoff) {
         this.member = member;
         this.topicId = topicId;
         this.leader = leader;
-        this.pace = pace;
+        this.backoff = backoff;
         this.acknowledgements = new AcknowledgementSender(member);
         this.fetched = new FetchedRecords(member, acknowledgements, new ShareFetchResponseData());
-        this.connection = member.connections().open(leader.host(), leader.port());
+        this.connection = member.connections().open(leader);
     }
 
     boolean hasEnded() {
@@ -81,17 +81,17 @@ final class LeaderSession {
     }
 
     boolean canFetch(long nowMs) {
-        return !isFetching() && !fetched.hasNext() && nowMs >= pace.dueMs() && connection.isReady();
+        return !isFetching() && !fetched.hasNext() && nowMs >= backoff.dueMs() && connection.isReady();
     }
 
-    /** What is left of the last fetch. */
+    /** The records of the last fetch that no worker has taken yet. */
     FetchedRecords fetched() {
         return fetched;
     }
 
     /** Notices a broken connection, and sends the acknowledgements that are due. */
-    void drive(long nowMs) {
-        connection.failure().ifPresent(this::broke);
+    void step(long nowMs) {
+        connection.failure().ifPresent(this::onDisconnect);
         if (nowMs - fetched.atMs > fetched.lockMs / 2) {
             fetched.release();
         }
@@ -104,13 +104,13 @@ final class LeaderSession {
                             TIMEOUT_MS,
                             ShareAcknowledgeResponse.class,
                             response -> {
-                                if (goesOn(
+                                if (checkSession(
                                         response.data().errorCode(),
                                         response.data().errorMessage())) {
                                     acknowledgements.answered(response.data(), MemberContext.nowMs());
                                 }
                             },
-                            this::broke));
+                            this::onDisconnect));
         }
     }
 
@@ -121,13 +121,13 @@ final class LeaderSession {
                 && connection.isReady()
                 && acknowledgements.isEmpty()
                 && !member.leases().isEmpty();
-        return due ? Optional.of(acknowledgements.nothing()) : Optional.empty();
+        return due ? Optional.of(acknowledgements.emptyRequest()) : Optional.empty();
     }
 
-    /** Acquires at most so many records; for {@code busy} workers, none on its last delivery. {@code done} always runs, also if the fetch fails. */
+    /** Acquires at most so many records; for {@code busy} workers, none that must run alone. {@code done} always runs, also if the fetch fails. */
     void fetch(Set<Integer> partitions, int maxRecords, int waitMs, boolean busy, Runnable done) {
         fetching = waitMs > 0 ? Fetching.WAITING : Fetching.BRIEFLY;
-        var request = naming(partitions)
+        var request = withChangedPartitions(partitions)
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
                 .setShareSessionEpoch(nextEpoch())
@@ -137,8 +137,9 @@ final class LeaderSession {
                 .setMaxWaitMs(waitMs)
                 .setMinBytes(1)
                 .setMaxBytes(MAX_BYTES);
-        // A named member's records go back when it is deleted, so they stay locks of its session.
+        // A named member's records must be released when it is deleted. So they stay locks, which end with its session.
         OwnField.put(request, (byte) (LeaderTerms.WANTS_CUT
+                | LeaderTerms.TRUSTS_RELEASES
                 | (busy ? LeaderTerms.IS_BUSY : 0)
                 | (member.queue().member().isEmpty() ? LeaderTerms.WANTS_LEASES : 0)));
         // A later request ends the fetch, perhaps before it has looked at every partition.
@@ -150,34 +151,34 @@ final class LeaderSession {
                 response -> {
                     fetching = Fetching.NO;
                     ShareFetchResponseData data = response.data();
-                    if (goesOn(data.errorCode(), data.errorMessage())) {
+                    if (checkSession(data.errorCode(), data.errorMessage())) {
                         fetched = new FetchedRecords(member, acknowledgements, data);
-                        setPace(waitMs, epoch == nextAfterThis && maxRecords > 0);
+                        updateBackoff(waitMs, epoch == nextAfterThis && maxRecords > 0);
                     }
                     done.run();
                 },
                 failure -> {
                     fetching = Fetching.NO;
-                    broke(failure);
+                    onDisconnect(failure);
                     done.run();
                 });
     }
 
-    /** A request names only the partitions that have come or gone. */
-    private ShareFetchRequestData naming(Set<Integer> partitions) {
+    /** A request with the partitions that were added to the session or removed from it since the last one. */
+    private ShareFetchRequestData withChangedPartitions(Set<Integer> partitions) {
         var request = new ShareFetchRequestData();
         var added = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
         // A leader begins with the first partition named, and the session of a seldom worker may end after one fetch.
         List<Integer> shuffled = new ArrayList<>(partitions);
         Collections.shuffle(shuffled);
         shuffled.stream()
-                .filter(partition -> !told.contains(partition))
+                .filter(partition -> !inSession.contains(partition))
                 .forEach(partition -> added.partitions()
                         .add(new ShareFetchRequestData.FetchPartition().setPartitionIndex(partition)));
         if (!added.partitions().isEmpty()) {
             request.topics().add(added);
         }
-        List<Integer> gone = told.stream()
+        List<Integer> gone = inSession.stream()
                 .filter(partition -> !partitions.contains(partition))
                 .toList();
         if (!gone.isEmpty()) {
@@ -186,19 +187,19 @@ final class LeaderSession {
                             .setTopicId(topicId)
                             .setPartitions(gone));
         }
-        told = partitions;
+        inSession = partitions;
         return request;
     }
 
-    private void setPace(int waitMs, boolean lookedEverywhere) {
+    private void updateBackoff(int waitMs, boolean lookedEverywhere) {
         long nowMs = MemberContext.nowMs();
         // Markers and gaps are progress too, and records may follow them.
         if (fetched.hasNext() || (fetched.failures.isEmpty() && fetched.hasAcquired())) {
-            pace.gave(nowMs);
+            backoff.hadRecords(nowMs);
         } else if (!fetched.failures.isEmpty()) {
-            pace.failed(fetched.failures.get(0), nowMs);
+            backoff.failed(fetched.failures.get(0), nowMs);
         } else if (lookedEverywhere) {
-            pace.wasEmpty(waitMs == 0, nowMs);
+            backoff.wasEmpty(waitMs == 0, nowMs);
         }
     }
 
@@ -209,18 +210,19 @@ final class LeaderSession {
         return next;
     }
 
-    private boolean goesOn(short errorCode, @Nullable String message) {
+    private boolean checkSession(short errorCode, @Nullable String message) {
         Errors error = Errors.forCode(errorCode);
         if (!ended && error != Errors.NONE) {
             String words = member.failed(error, message);
             end(
                     words,
-                    QueueErrors.lasting(member.queue(), error, message).orElseGet(() -> QueueErrors.leaseOver(words)));
+                    QueueErrors.nonRetriable(member.queue(), error, message)
+                            .orElseGet(() -> QueueErrors.leaseOver(words)));
         }
         return !ended;
     }
 
-    private void broke(KafkaException failure) {
+    private void onDisconnect(KafkaException failure) {
         if (!ended) {
             end(member.failed(failure));
         }
@@ -235,7 +237,7 @@ final class LeaderSession {
         ended = true;
         connection.close();
         fetched.close();
-        pace.failed(reason, MemberContext.nowMs());
+        backoff.failed(reason, MemberContext.nowMs());
         member.leases().endAll(holder -> holder.session() == this);
         acknowledgements.end(refusal);
     }

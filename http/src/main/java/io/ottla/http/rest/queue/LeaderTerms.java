@@ -4,21 +4,27 @@ import io.ottla.clients.OwnField;
 import org.apache.kafka.common.message.ShareFetchResponseData;
 
 /**
- * What Ottla's leaders add to the answer to a fetch.
+ * What an Ottla leader adds to the response to a fetch.
  *
- * @param areTold false for an older leader, and for Apache Kafka
+ * @param areKnown false for Apache Kafka and for leaders of 0.2.0, which add nothing
  * @param holdsLeases whether the fetched records are to become {@link StoredLease}s
- * @param lastDelivery a record is handed out alone from this delivery on
+ * @param aloneFromDelivery a fetched record must run alone if its delivery count has reached this
  * @param emptiness why the fetch had no records, if it had none
  */
-record LeaderTerms(boolean areTold, boolean holdsLeases, int lastDelivery, Emptiness emptiness) {
-    /** The bits of the request's field: records without the rest of their batches, leases that the partition holds, and no last deliveries. */
+record LeaderTerms(boolean areKnown, boolean holdsLeases, int aloneFromDelivery, Emptiness emptiness) {
+    /** A bit of the request's field: send the acquired records without the rest of their batches. */
     static final byte WANTS_CUT = 1;
 
+    /** A bit of the request's field: the records will become leases that the partition stores. */
     static final byte WANTS_LEASES = 2;
+
+    /** A bit of the request's field: skip the records that must run alone. */
     static final byte IS_BUSY = 4;
 
-    /** A broker keeps no record apart before its third delivery. Without the group's limit, any later one may be the last. */
+    /** A bit of the request's field: a record that workers have always released need not run alone. */
+    static final byte TRUSTS_RELEASES = 8;
+
+    /** No broker isolates a record before its third delivery. Where the group's limit is unknown, any later delivery may be the last. */
     private static final int EARLIEST_LAST_DELIVERY = 3;
 
     static LeaderTerms of(ShareFetchResponseData response) {

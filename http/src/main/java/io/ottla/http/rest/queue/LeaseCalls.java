@@ -25,8 +25,8 @@ import org.apache.kafka.common.requests.ShareAcknowledgeResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes calls on {@link StoredLease}s to their partitions' leaders, and repeats them while leaders move. They have connections of their
- * own, so neither a waiting fetch nor a byte quota holds them up. One request is in flight to each leader.
+ * Sends calls on {@link StoredLease}s to their partitions' leaders, and retries them while leaders move. The calls have their own
+ * connections, so neither a waiting fetch nor a byte quota delays them. One request is in flight to each leader.
  */
 final class LeaseCalls {
     /** The acknowledge types beside Kafka's and {@link AcknowledgementBatch#UNUSED}. */
@@ -39,7 +39,7 @@ final class LeaseCalls {
 
     private static final byte HAS_CALLS = 1;
     private static final int MAX_IN_REQUEST = 2_000;
-    private static final long PATIENCE_MS = 15_000;
+    private static final long TIMEOUT_MS = 15_000;
 
     private final MemberContext member;
     private final Set<Call> open = new LinkedHashSet<>();
@@ -47,27 +47,28 @@ final class LeaseCalls {
     private final Set<Node> busy = new HashSet<>();
     private final Map<Integer, Node> leaders = new HashMap<>();
     private Uuid topicId = Uuid.ZERO_UUID;
-    private boolean doubts;
+    private boolean needsNewLeaders;
 
-    /** What has come of a call, in the order of the protocol's numbers. */
+    /** The result of a call, in the order of the protocol's numbers. */
     enum Status {
         TAKEN,
         EXPIRED,
         USED,
         GONE,
         RENEWAL_FORBIDDEN,
+        /** Only leaders of 0.3.0 answer this. */
         TOO_MANY_DELAYS,
         TOO_MANY_REASONS
     }
 
-    /** A leader's answer, which is stored. {@code leftMs} is how long the lease runs on. */
+    /** A leader's answer, after it has stored the result. {@code leftMs} is the remaining time of the lease. */
     record Answer(Status status, int leftMs) {}
 
     private static final class Call {
         final StoredLease lease;
         final ShareAcknowledgeRequestData.AcknowledgementBatch batch;
         final CompletableFuture<Answer> answer = new CompletableFuture<>();
-        final long giveUpAtMs = MemberContext.nowMs() + PATIENCE_MS;
+        final long giveUpAtMs = MemberContext.nowMs() + TIMEOUT_MS;
         long dueMs = Long.MIN_VALUE;
         String failure = "the partition has no leader";
 
@@ -95,10 +96,10 @@ final class LeaseCalls {
         return call.answer;
     }
 
-    /** The topic has this id and these leaders now. */
-    void follow(Uuid id, Map<Node, Set<Integer>> partitionsByLeader) {
+    /** Takes the topic's current id and leaders. Calls for an earlier topic of the same name fail. */
+    void setLeaders(Uuid id, Map<Node, Set<Integer>> partitionsByLeader) {
         topicId = id;
-        doubts = false;
+        needsNewLeaders = false;
         leaders.clear();
         partitionsByLeader.forEach((leader, partitions) -> partitions.forEach(one -> leaders.put(one, leader)));
         connections.entrySet().removeIf(known -> {
@@ -113,14 +114,14 @@ final class LeaseCalls {
                 .forEach(call -> refuse(call, QueueErrors.leaseOver("the topic was deleted")));
     }
 
-    /** Sends what is due, and gives up what has taken too long. */
-    void drive(long nowMs) {
+    /** Sends the calls that are due, and fails those that have timed out. */
+    void step(long nowMs) {
         Map<Node, List<Call>> due = new HashMap<>();
         for (Call call : List.copyOf(open)) {
             Node leader = call.lease.topicId().equals(topicId)
                     ? leaders.get(call.lease.place().partition())
                     : null;
-            doubts |= leader == null;
+            needsNewLeaders |= leader == null;
             if (nowMs >= call.giveUpAtMs) {
                 refuse(call, QueueErrors.unconfirmed(call.failure));
             } else if (leader != null && nowMs >= call.dueMs && !busy.contains(leader)) {
@@ -149,7 +150,7 @@ final class LeaseCalls {
                 .compute(
                         leader,
                         (node, known) -> known == null || known.failure().isPresent()
-                                ? member.connections().open(node.host(), node.port())
+                                ? member.connections().open(node)
                                 : known)
                 .send(
                         new ShareAcknowledgeRequest.Builder(OwnField.put(request, HAS_CALLS)),
@@ -161,7 +162,7 @@ final class LeaseCalls {
                         },
                         failure -> {
                             busy.remove(leader);
-                            failed(calls, QueueErrors.lasting(failure), String.valueOf(failure.getMessage()));
+                            failed(calls, QueueErrors.nonRetriable(failure), String.valueOf(failure.getMessage()));
                         });
     }
 
@@ -189,12 +190,12 @@ final class LeaseCalls {
                 error == Errors.UNKNOWN_SERVER_ERROR
                         ? Optional.of(
                                 QueueErrors.leaseOver("the group was deleted, or the leader's log names a failure"))
-                        : QueueErrors.lasting(member.queue(), error, message),
-                QueueErrors.words(error, message));
+                        : QueueErrors.nonRetriable(member.queue(), error, message),
+                QueueErrors.messageOf(error, message));
     }
 
     private void failed(List<Call> calls, Optional<HttpError> lasting, String words) {
-        doubts = true;
+        needsNewLeaders = true;
         for (Call call : calls) {
             call.failure = words;
             call.dueMs = MemberContext.nowMs() + MemberContext.RETRY_MS;
@@ -207,16 +208,16 @@ final class LeaseCalls {
         call.answer.completeExceptionally(refusal);
     }
 
-    /** Also refuses the calls that those refusals cause. */
+    /** Fails all open calls, and also those that their callbacks send meanwhile. */
     void refuseAll(HttpError refusal) {
         while (!open.isEmpty()) {
             refuse(open.iterator().next(), refusal);
         }
     }
 
-    /** Whether a leader may have changed. */
-    boolean doubts() {
-        return doubts && !open.isEmpty();
+    /** Whether a call has failed or has no leader, so that the metadata should be read again. */
+    boolean needsNewLeaders() {
+        return needsNewLeaders && !open.isEmpty();
     }
 
     boolean isIdle() {

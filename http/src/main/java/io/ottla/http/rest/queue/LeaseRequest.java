@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** A worker's wish for records. With {@code maxRecords} 0, it waits only until the member has joined its group. */
+/** A worker's request for records. With {@code maxRecords} 0, it waits only until the member has joined its group. */
 final class LeaseRequest {
-    /** A lease request that has not had an answer from every leader waits at least this long. */
-    private static final long PATIENCE_MS = 10_000;
+    /** A request waits at least this long for an answer from every leader, also if its own wait is shorter. */
+    private static final long TIMEOUT_MS = 10_000;
 
     final Worker worker;
     final CompletableFuture<List<ConsumerRecord<byte[], byte[]>>> result = new CompletableFuture<>();
@@ -38,8 +38,8 @@ final class LeaseRequest {
         return sinceMs + waitMs;
     }
 
-    boolean isOutOfPatience(long nowMs) {
-        return nowMs >= sinceMs + Math.max(waitMs, PATIENCE_MS);
+    boolean hasTimedOut(long nowMs) {
+        return nowMs >= sinceMs + Math.max(waitMs, TIMEOUT_MS);
     }
 
     void endEmpty() {

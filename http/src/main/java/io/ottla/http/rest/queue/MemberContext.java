@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the parts of one {@link QueueMember} share. Only its thread uses them.
  *
  * @param memberId the id in the share group
- * @param refuse ends all waiting lease requests with an error that trying again does not mend
+ * @param refuse ends all waiting lease requests with an error that is not retriable
  */
 record MemberContext(
         QueueId queue,
@@ -21,7 +21,7 @@ record MemberContext(
         BrokerConnections connections,
         Leases<Holder> leases,
         Consumer<HttpError> refuse) {
-    /** For requests whose failure loses no lease. */
+    /** The time-out of the requests whose failure ends no lease. */
     static final int SHORT_TIMEOUT_MS = 5_000;
 
     static final long RETRY_MS = 100;
@@ -33,15 +33,15 @@ record MemberContext(
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Refuses the waiting lease requests if the error lasts, and returns its words. */
+    /** Fails the waiting lease requests if the error is not retriable, and returns its message. */
     String failed(Errors error, @Nullable String message) {
-        QueueErrors.lasting(queue, error, message).ifPresent(refuse);
-        return QueueErrors.words(error, message);
+        QueueErrors.nonRetriable(queue, error, message).ifPresent(refuse);
+        return QueueErrors.messageOf(error, message);
     }
 
-    /** The same for a request that got no answer. */
+    /** Fails the waiting lease requests if a request's failure is not retriable, and returns its message. */
     String failed(KafkaException failure) {
-        QueueErrors.lasting(failure).ifPresent(refuse);
+        QueueErrors.nonRetriable(failure).ifPresent(refuse);
         return String.valueOf(failure.getMessage());
     }
 }

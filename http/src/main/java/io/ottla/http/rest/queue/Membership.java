@@ -4,6 +4,7 @@ import io.ottla.clients.BrokerConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
@@ -30,7 +31,7 @@ final class Membership {
     private @Nullable BrokerConnection coordinator;
     private int epoch = JOIN;
     private boolean assigned;
-    private boolean asking;
+    private boolean inFlight;
     private long dueMs = Long.MIN_VALUE;
     private String lastFailure = "it has assigned no partition yet";
 
@@ -43,21 +44,21 @@ final class Membership {
         return assigned;
     }
 
-    /** Whether it is in the group, or may be. */
+    /** Whether it is in the group, or a request that may join it is in flight. */
     boolean isMember() {
-        return asking || epoch != JOIN;
+        return inFlight || epoch != JOIN;
     }
 
     Optional<String> trouble() {
         return assigned ? Optional.empty() : Optional.of("the group's coordinator is not ready: " + lastFailure);
     }
 
-    /** Joins, or stays. */
-    void stay(long nowMs) {
-        if (asking || nowMs < dueMs) {
+    /** Sends the next heartbeat if it is due. The first one joins the group. */
+    void heartbeatIfDue(long nowMs) {
+        if (inFlight || nowMs < dueMs) {
             return;
         }
-        asking = true;
+        inFlight = true;
         if (coordinator == null || coordinator.failure().isPresent()) {
             var request = new FindCoordinatorRequestData()
                     .setKeyType(FindCoordinatorRequest.CoordinatorType.GROUP.id())
@@ -71,18 +72,18 @@ final class Membership {
                             response -> found(response.coordinators().get(0)),
                             failure -> retry(member.failed(failure)));
         } else {
-            beat(coordinator, epoch, this::answered);
+            sendHeartbeat(coordinator, epoch, this::answered);
         }
     }
 
-    /** Leaves, so that the member's partitions go to other members. Its leases stay. If that fails, its session times out. */
+    /** Leaves the group. The member's leases run on. If the request fails, the coordinator removes the member after its session time-out. */
     void leave() {
-        if (asking) {
+        if (inFlight) {
             return;
         }
         if (epoch != JOIN && coordinator != null) {
-            asking = true;
-            beat(coordinator, LEAVE, left -> asking = false);
+            inFlight = true;
+            sendHeartbeat(coordinator, LEAVE, left -> inFlight = false);
         }
         epoch = JOIN;
         assigned = false;
@@ -92,14 +93,15 @@ final class Membership {
     private void found(FindCoordinatorResponseData.Coordinator answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.NONE) {
-            asking = false;
-            coordinator = member.connections().open(answer.host(), answer.port());
+            inFlight = false;
+            coordinator = member.connections().open(new Node(answer.nodeId(), answer.host(), answer.port()));
         } else {
             retry(member.failed(error, answer.errorMessage()));
         }
     }
 
-    private void beat(BrokerConnection connection, int withEpoch, Consumer<ShareGroupHeartbeatResponseData> answered) {
+    private void sendHeartbeat(
+            BrokerConnection connection, int withEpoch, Consumer<ShareGroupHeartbeatResponseData> answered) {
         var request = new ShareGroupHeartbeatRequestData()
                 .setGroupId(member.queue().group())
                 .setMemberId(member.memberId())
@@ -118,7 +120,7 @@ final class Membership {
     private void answered(ShareGroupHeartbeatResponseData answer) {
         Errors error = Errors.forCode(answer.errorCode());
         if (error == Errors.NONE) {
-            asking = false;
+            inFlight = false;
             epoch = answer.memberEpoch();
             assigned |= answer.assignment() != null
                     && !answer.assignment().topicPartitions().isEmpty();
@@ -134,7 +136,7 @@ final class Membership {
     }
 
     private void retry(String failure) {
-        asking = false;
+        inFlight = false;
         lastFailure = failure;
         dueMs = MemberContext.nowMs() + MemberContext.RETRY_MS;
     }

@@ -19,7 +19,7 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** The leases of a named member of a share group. It has a {@link QueueMember} for each topic. For one thread, which its methods block. */
+/** The leases of a named member of a share group. It has a {@link QueueMember} for each topic. Its methods block, and it is not thread-safe. */
 public final class NamedMember implements AutoCloseable {
     private static final int MAX_RECORDS = 500;
     private static final long ACKNOWLEDGE_TIMEOUT_MS = 10_000;
@@ -32,9 +32,9 @@ public final class NamedMember implements AutoCloseable {
     private final List<QueueId> topics;
 
     /** A lease request outlives a short wait, and the next call takes its records. */
-    private final Map<QueueId, Asked> asked = new LinkedHashMap<>();
+    private final Map<QueueId, OpenRequest> openRequests = new LinkedHashMap<>();
 
-    private record Asked(Worker worker, CompletableFuture<List<Held>> answer) {}
+    private record OpenRequest(Worker worker, CompletableFuture<List<Held>> answer) {}
 
     /** A leased record, and when its lease ends by {@link System#nanoTime}. */
     public record Held(LeasedRecord record, long untilNanos) {
@@ -62,16 +62,17 @@ public final class NamedMember implements AutoCloseable {
                 .toList();
     }
 
-    /** The next records, or none after the wait. Throws an {@link HttpError} that waiting does not mend. */
+    /** The next records, or none after the wait. Throws an {@link HttpError} that is not retriable. */
     public List<Held> lease(Duration wait) {
         long deadlineMs = MemberContext.nowMs() + wait.toMillis();
         List<Held> leased = answered();
         for (long leftMs = wait.toMillis(); leased.isEmpty() && leftMs >= 0; ) {
             long waitMs = leftMs;
-            topics.forEach(queue -> asked.computeIfAbsent(queue, unused -> ask(queue, waitMs)));
+            topics.forEach(queue -> openRequests.computeIfAbsent(queue, unused -> ask(queue, waitMs)));
             await(
-                    CompletableFuture.anyOf(
-                            asked.values().stream().map(Asked::answer).toArray(CompletableFuture[]::new)),
+                    CompletableFuture.anyOf(openRequests.values().stream()
+                            .map(OpenRequest::answer)
+                            .toArray(CompletableFuture[]::new)),
                     waitMs);
             leased = answered();
             leftMs = deadlineMs - MemberContext.nowMs() - 1;
@@ -79,14 +80,14 @@ public final class NamedMember implements AutoCloseable {
         return leased;
     }
 
-    private Asked ask(QueueId queue, long waitMs) {
+    private OpenRequest ask(QueueId queue, long waitMs) {
         Worker worker = queues.worker(queue, Integer.MAX_VALUE, OptionalInt.empty(), () -> false);
-        return new Asked(
+        return new OpenRequest(
                 worker,
                 queues.lease(worker, MAX_RECORDS, waitMs)
                         .thenApply(records ->
                                 records.stream().map(NamedMember::held).toList())
-                        .exceptionallyCompose(NamedMember::emptyIfPassing)
+                        .exceptionallyCompose(NamedMember::emptyIfRetriable)
                         .toCompletableFuture());
     }
 
@@ -95,8 +96,8 @@ public final class NamedMember implements AutoCloseable {
         return new Held(leased, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(leased.leaseMs()));
     }
 
-    /** A member waits for a topic or a leader, as Kafka's share consumer does. The pause keeps it from asking again at once. */
-    private static CompletableFuture<List<Held>> emptyIfPassing(Throwable failure) {
+    /** Turns a missing topic or leader into an empty result, as Kafka's share consumer does. The result is delayed, so that the caller does not spin. */
+    private static CompletableFuture<List<Held>> emptyIfRetriable(Throwable failure) {
         return Futures.unwrap(failure) instanceof HttpError error
                         && (error.code() == QueueErrors.NO_TOPIC || error.code() == QueueErrors.UNAVAILABLE)
                 ? new CompletableFuture<List<Held>>()
@@ -104,15 +105,15 @@ public final class NamedMember implements AutoCloseable {
                 : CompletableFuture.failedFuture(failure);
     }
 
-    /** A refusal waits for a call that has no records to lose by it. */
+    /** The records of the completed requests. A failed request throws only if no other has records, which would be lost. */
     private List<Held> answered() {
         List<Held> leased = new ArrayList<>();
         for (QueueId queue : topics) {
-            Asked one = asked.get(queue);
+            OpenRequest one = openRequests.get(queue);
             if (one != null
                     && one.answer().isDone()
                     && (leased.isEmpty() || !one.answer().isCompletedExceptionally())) {
-                asked.remove(queue);
+                openRequests.remove(queue);
                 one.worker().close();
                 failure(one.answer()).ifPresent(refusal -> {
                     throw refusal;
@@ -123,7 +124,7 @@ public final class NamedMember implements AutoCloseable {
         return leased;
     }
 
-    /** Returns why the cluster did not take some, by partition. */
+    /** Sends the acknowledgements. Returns the error of each partition that has refused one. */
     public Map<TopicPartition, String> acknowledge(Map<LeasedRecord, AcknowledgeType> types) {
         Map<LeasedRecord, CompletableFuture<Integer>> sent = new LinkedHashMap<>();
         types.forEach((record, type) -> sent.put(
@@ -142,11 +143,11 @@ public final class NamedMember implements AutoCloseable {
         return failures;
     }
 
-    /** What it holds goes back to the cluster. */
+    /** Releases the records that it holds, and leaves the group. */
     @Override
     public void close() {
-        asked.values().forEach(one -> one.worker().close());
-        asked.clear();
+        openRequests.values().forEach(one -> one.worker().close());
+        openRequests.clear();
         await(
                 CompletableFuture.allOf(topics.stream().map(queues::leave).toArray(CompletableFuture[]::new)),
                 CLOSE_TIMEOUT_MS);

@@ -32,7 +32,7 @@ public final class QueueErrors {
     }
 
     /** The last element of a stream whose worker has let a lease expire. */
-    public static HttpError silentStream() {
+    public static HttpError expiredStream() {
         return HttpError.coded(
                 LEASE_OVER,
                 "The stream has ended, because one of its leases expired without an acknowledgement; open a new stream, and"
@@ -52,37 +52,48 @@ public final class QueueErrors {
         return HttpError.coded(UNAVAILABLE, "The node is stopping; use another node");
     }
 
+    /** The refusal of a node that does not serve Kafka clients yet. */
+    public static HttpError starting() {
+        return HttpError.coded(UNAVAILABLE, "The node is starting; retry, or use another node");
+    }
+
+    static HttpError noStream() {
+        return HttpError.coded(
+                NO_TOPIC,
+                "You have no open stream with this id in the group; it has ended, or the id is not that of its header Ottla-Stream-Id");
+    }
+
     static HttpError noTopic(QueueId queue) {
         return HttpError.coded(NO_TOPIC, "The topic " + queue.topic() + " does not exist");
     }
 
-    /** The refusal for a broker's error; empty if trying again may help. */
-    static Optional<HttpError> lasting(QueueId queue, Errors error, @Nullable String message) {
+    /** The refusal for a broker's error; empty if it is retriable. */
+    static Optional<HttpError> nonRetriable(QueueId queue, Errors error, @Nullable String message) {
         return Optional.ofNullable(
                 switch (error) {
                     case GROUP_AUTHORIZATION_FAILED -> forbidden(queue, "group " + queue.group());
                     case TOPIC_AUTHORIZATION_FAILED -> forbidden(queue, "topic " + queue.topic());
                     case UNSUPPORTED_VERSION -> noShareGroups();
                     case GROUP_MAX_SIZE_REACHED, SHARE_SESSION_LIMIT_REACHED ->
-                        HttpError.coded(TOO_MANY, words(error, message));
+                        HttpError.coded(TOO_MANY, messageOf(error, message));
                     case GROUP_ID_NOT_FOUND, INCONSISTENT_GROUP_PROTOCOL ->
                         HttpError.coded(BAD_REQUEST, "The group " + queue.group() + " exists and is not a share group");
                     case INVALID_TOPIC_EXCEPTION ->
                         HttpError.coded(BAD_REQUEST, queue.topic() + " is not a valid topic name");
-                    case INVALID_REQUEST, INVALID_GROUP_ID -> HttpError.coded(BAD_REQUEST, words(error, message));
+                    case INVALID_REQUEST, INVALID_GROUP_ID -> HttpError.coded(BAD_REQUEST, messageOf(error, message));
                     default -> null;
                 });
     }
 
-    /** The same for a request that got no answer. */
-    static Optional<HttpError> lasting(KafkaException failure) {
+    /** The refusal for a request that got no answer; empty if it is retriable. */
+    static Optional<HttpError> nonRetriable(KafkaException failure) {
         if (failure instanceof UnsupportedVersionException) {
             return Optional.of(noShareGroups());
         }
         return failure instanceof RetriableException ? Optional.empty() : Optional.of(KafkaFailures.refusal(failure));
     }
 
-    static String words(Errors error, @Nullable String message) {
+    static String messageOf(Errors error, @Nullable String message) {
         return message == null || message.isEmpty() ? error.name() : message;
     }
 
@@ -121,7 +132,7 @@ public final class QueueErrors {
     static HttpError needsStoredLeases() {
         return HttpError.coded(
                 BAD_REQUEST,
-                "A delay or a reason needs a lease from an Ottla cluster at format level "
+                "A delay, a reason or begun=false needs a lease from an Ottla cluster at format level "
                         + Capability.STORED_LEASES.level() + ". The lease runs on: repeat the call without");
     }
 }

@@ -18,16 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The member of a share group through which this node serves one user's workers on one topic. It runs on its own thread. It leaves the group
- * when no worker has waited for some seconds and none of its stored leases runs, and ends when its other leases have ended too. It takes
- * verdicts on stored leases without joining. A named member stays until it is stopped.
+ * The member of a share group through which this node serves one user's workers on one topic. It runs on its own thread.
+ *
+ * <p>It leaves the group when no worker has waited for 5 s and none of its stored leases runs. It ends when its session's leases have ended
+ * too. It forwards verdicts on stored leases without joining the group. A named member stays until it is stopped.
  */
 final class QueueMember implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(QueueMember.class);
     private static final String CLIENT_ID = "ottla-rest-queue";
     private static final long IDLE_MS = 5_000;
     private static final long TICK_MS = 50;
-    private static final long FAREWELL_MS = 1_000;
+    private static final long LEAVE_TIMEOUT_MS = 1_000;
 
     final QueueId queue;
     final long id;
@@ -51,7 +52,7 @@ final class QueueMember implements Runnable {
     private @Nullable StoredLeases stored;
     private long nextTickMs = Long.MIN_VALUE;
 
-    /** Set by an error that lasts, until the next lease request comes. */
+    /** The last error that is not retriable. The next lease request clears it. */
     private @Nullable HttpError refusal;
 
     QueueMember(QueueId queue, long id, RestSettings settings, Consumer<QueueMember> whenEnded) {
@@ -61,7 +62,7 @@ final class QueueMember implements Runnable {
         this.whenEnded = whenEnded;
     }
 
-    /** False if the member has ended. Thread-safe. */
+    /** Queues a lease request. False if the member has ended. Thread-safe. */
     boolean lease(LeaseRequest leaseRequest) {
         return offer(() -> {
             if (refusal != null) {
@@ -72,7 +73,7 @@ final class QueueMember implements Runnable {
         });
     }
 
-    /** False if the member has ended. Thread-safe. */
+    /** Queues the acknowledgement of a session's lease. False if the member has ended. Thread-safe. */
     boolean acknowledge(Lease lease, AcknowledgementBatch acknowledgement) {
         return offer(() -> leases.holder(lease, MemberContext.nowMs())
                 .ifPresentOrElse(
@@ -84,16 +85,21 @@ final class QueueMember implements Runnable {
                                         : QueueErrors.noLease())));
     }
 
-    /** False if the member has ended. Thread-safe. */
-    boolean say(StoredLease lease, Verdict verdict, CompletableFuture<Integer> result) {
+    /** Queues a verdict on a stored lease. False if the member has ended. Thread-safe. */
+    boolean sendVerdict(StoredLease lease, Verdict verdict, CompletableFuture<Integer> result) {
         return offer(() -> {
             neededUntilMs = MemberContext.nowMs() + IDLE_MS;
             if (stored == null) {
                 result.completeExceptionally(stopping ? QueueErrors.stopping() : failed());
             } else {
-                stored.say(lease, verdict, result);
+                stored.sendVerdict(lease, verdict, result);
             }
         });
+    }
+
+    /** Ends the request of a draining worker that waits for room. False if the member has ended. Thread-safe. */
+    boolean unpark(Worker worker) {
+        return offer(() -> leaseRequests.unpark(worker, MemberContext.nowMs()));
     }
 
     /** Makes it leave its group and end. Thread-safe. */
@@ -147,7 +153,7 @@ final class QueueMember implements Runnable {
                 QueueErrors.UNAVAILABLE, "The node's member of the group has failed; the node's log has the cause");
     }
 
-    /** What a member is made of while it has its connections. */
+    /** The parts of a member that use its connections. */
     private record Parts(
             TopicLeaders topic, Membership membership, ShareFetcher fetches, LeaseCalls calls, StoredLeases stored) {}
 
@@ -166,8 +172,8 @@ final class QueueMember implements Runnable {
                         .text(settings.peers().key(), queue),
                 held);
         TopicLeaders topic = new TopicLeaders(member, (topicId, leaders) -> {
-            fetches.follow(topicId, leaders);
-            calls.follow(topicId, leaders);
+            fetches.setLeaders(topicId, leaders);
+            calls.setLeaders(topicId, leaders);
         });
         return new Parts(topic, new Membership(member), fetches, calls, held);
     }
@@ -195,7 +201,7 @@ final class QueueMember implements Runnable {
             }
             end();
             runInbox();
-            takeLeave(member, parts);
+            leaveGroup(member, parts);
         } finally {
             end();
             stored = null;
@@ -213,13 +219,14 @@ final class QueueMember implements Runnable {
                 && !parts.membership().isMember();
     }
 
-    /** Sends the verdicts that have come, and gives back what no worker has got. */
-    private void takeLeave(MemberContext member, Parts parts) {
+    /** Sends the waiting verdicts, returns the records that no worker has got, and leaves the group. */
+    private void leaveGroup(MemberContext member, Parts parts) {
         parts.stored().end(QueueErrors.stopping());
         parts.fetches().stop();
-        for (long untilMs = MemberContext.nowMs() + FAREWELL_MS; !isQuiet(parts) && MemberContext.nowMs() < untilMs; ) {
-            parts.fetches().drive(MemberContext.nowMs());
-            parts.calls().drive(MemberContext.nowMs());
+        for (long untilMs = MemberContext.nowMs() + LEAVE_TIMEOUT_MS;
+                !isQuiet(parts) && MemberContext.nowMs() < untilMs; ) {
+            parts.fetches().step(MemberContext.nowMs());
+            parts.calls().step(MemberContext.nowMs());
             parts.membership().leave();
             member.connections().poll(TICK_MS);
         }
@@ -228,21 +235,21 @@ final class QueueMember implements Runnable {
     private void step(Parts parts, long nowMs) {
         ShareFetcher fetches = parts.fetches();
         leases.expire(nowMs);
-        fetches.drive(nowMs);
+        fetches.step(nowMs);
         if (refusal != null) {
             leaseRequests.refuseAll(refusal);
             wantedUntilMs = nowMs;
         } else if (leaseRequests.size() > 0 || fetches.isServing()) {
             wantedUntilMs = queue.member().isPresent() ? Long.MAX_VALUE : nowMs + IDLE_MS;
         }
-        // A group with leases is in use, so that nobody resets or deletes it unawares.
+        // It stays in the group while leases run, because a group with members cannot be reset or deleted.
         boolean wanted =
                 nowMs < wantedUntilMs || (refusal == null && !parts.stored().isEmpty());
-        if (fetches.trouble().isPresent() || parts.calls().doubts()) {
-            parts.topic().doubt();
+        if (fetches.trouble().isPresent() || parts.calls().needsNewLeaders()) {
+            parts.topic().refreshSoon();
         }
         if (wanted || !parts.calls().isIdle()) {
-            parts.topic().drive(nowMs);
+            parts.topic().step(nowMs);
         }
         if (wanted) {
             serveWorkers(parts.topic(), parts.membership(), fetches, nowMs);
@@ -250,13 +257,13 @@ final class QueueMember implements Runnable {
             fetches.releaseUntaken();
             parts.membership().leave();
         }
-        parts.stored().drive(nowMs);
-        parts.calls().drive(nowMs);
+        parts.stored().step(nowMs);
+        parts.calls().step(nowMs);
     }
 
     private void serveWorkers(TopicLeaders topic, Membership membership, ShareFetcher fetches, long nowMs) {
         if (topic.exists()) {
-            membership.stay(nowMs);
+            membership.heartbeatIfDue(nowMs);
         }
         Optional<String> unready = topic.trouble().or(membership::trouble);
         if (nowMs >= nextTickMs || leaseRequests.size() == 1) {

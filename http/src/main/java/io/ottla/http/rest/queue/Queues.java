@@ -32,14 +32,14 @@ public final class Queues implements AutoCloseable {
     private final Map<Long, QueueMember> byId = new HashMap<>();
     private boolean closed;
 
-    /** No members yet. */
+    /** Starts no member until the first call. */
     public Queues(RestSettings settings) {
         this.settings = settings;
         this.shares = new Shares(settings.maxInstances());
     }
 
     /**
-     * A worker, which its caller closes.
+     * Creates a worker. The caller closes it.
      *
      * @param maxLeases it gets no more records while it holds so many
      * @param leaseMs how long its leases are to last, where the partitions hold them
@@ -67,19 +67,29 @@ public final class Queues implements AutoCloseable {
      */
     public CompletionStage<List<ConsumerRecord<byte[], byte[]>>> lease(Worker worker, int maxRecords, long waitMs) {
         LeaseRequest leaseRequest = new LeaseRequest(worker, maxRecords, waitMs);
-        worker.holds(0);
+        worker.setUnsentBytes(0);
         offer(worker.queue, member -> member.lease(leaseRequest), leaseRequest.result);
         return leaseRequest.result;
     }
 
-    /** Takes a verdict to the lease's partition; see {@link StoredLeases#say}. */
-    CompletionStage<Integer> say(String principal, String group, StoredLease lease, Verdict verdict) {
+    /** Gives the worker no more records. Its open lease request ends soon, without any. */
+    public synchronized void drain(Worker worker) {
+        worker.drain();
+        QueueMember member = byQueue.get(worker.queue);
+        boolean unused = member != null && member.unpark(worker);
+    }
+
+    /** Sends a verdict to the lease's partition; see {@link StoredLeases#sendVerdict}. */
+    CompletionStage<Integer> sendVerdict(String principal, String group, StoredLease lease, Verdict verdict) {
         CompletableFuture<Integer> result = new CompletableFuture<>();
-        offer(new QueueId(principal, group, lease.topic()), member -> member.say(lease, verdict, result), result);
+        offer(
+                new QueueId(principal, group, lease.topic()),
+                member -> member.sendVerdict(lease, verdict, result),
+                result);
         return result;
     }
 
-    /** Gives work to the queue's member, or to a new one. {@code result} fails if there can be none. */
+    /** Offers a task to the queue's member, and starts one if necessary. {@code result} fails if the node may start no further member. */
     private synchronized void offer(QueueId queue, Predicate<QueueMember> takes, CompletableFuture<?> result) {
         QueueMember known = byQueue.get(queue);
         if (known != null && takes.test(known)) {

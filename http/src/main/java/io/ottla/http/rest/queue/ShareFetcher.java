@@ -2,7 +2,6 @@ package io.ottla.http.rest.queue;
 
 import io.ottla.http.rest.format.LeasedRecord;
 import io.ottla.http.rest.format.RecordSize;
-import io.ottla.http.rest.queue.LastDeliveries.Locked;
 import io.ottla.http.rest.queue.state.FetchBackoff;
 import io.ottla.http.rest.queue.state.Leases.Lease;
 import io.ottla.web.endpoint.HttpError;
@@ -24,8 +23,8 @@ import org.apache.kafka.common.Uuid;
 /**
  * Fetches for a member's lease requests, and gives the records out.
  *
- * <p>Each lease request is served by one fetch at a time, and a fetch asks for no more than its requests want. So no record is
- * acquired for nobody. A request cannot wait at several leaders at once. It waits at the leader if there is only one, and
+ * <p>Each lease request is served by one fetch at a time, and a fetch asks for no more than its requests want. So every acquired
+ * record has a worker. A request cannot wait at several leaders at once. It waits at the leader if there is only one, and
  * otherwise asks them in turn.
  */
 final class ShareFetcher {
@@ -34,11 +33,11 @@ final class ShareFetcher {
     /** After so many decompressed bytes, the rest of a fetch waits for the next round, in which the member checks the node's memory. */
     private static final long ENOUGH_BYTES = 4 << 20;
 
-    /** Short, because a client that leaves during the wait is not noticed. */
+    /** How long a fetch waits at the leader. It is short, because the member does not notice a client that leaves meanwhile. */
     private static final int MAX_WAIT_MS = 250;
 
-    /** A leader that does not answer its first visit holds the others up for so long. */
-    private static final long VISITS_MS = 2_000;
+    /** A leader that does not answer its first, empty fetch delays the other leaders for at most this long. */
+    private static final long PROBE_TIMEOUT_MS = 2_000;
 
     private final MemberContext member;
     private final WaitingRequests leaseRequests;
@@ -49,8 +48,8 @@ final class ShareFetcher {
     private final Set<LeaseRequest> served = new HashSet<>();
     private Map<Node, Set<Integer>> leaders = Map.of();
     private Uuid topicId = Uuid.ZERO_UUID;
-    private Set<Node> unvisited = new HashSet<>();
-    private long visitsEndMs = Long.MAX_VALUE;
+    private Set<Node> unprobed = new HashSet<>();
+    private long probesEndMs = Long.MAX_VALUE;
     private boolean stopping;
 
     ShareFetcher(
@@ -65,8 +64,8 @@ final class ShareFetcher {
         this.lastDeliveries = new LastDeliveries(leaseRequests, this::handOver);
     }
 
-    /** The topic has this id and these leaders now. */
-    void follow(Uuid id, Map<Node, Set<Integer>> newLeaders) {
+    /** Takes the topic's current id and leaders. It ends the sessions with former leaders, and opens the missing ones. */
+    void setLeaders(Uuid id, Map<Node, Set<Integer>> newLeaders) {
         for (LeaderSession session : List.copyOf(sessions.values())) {
             if (!id.equals(topicId) || !newLeaders.containsKey(session.leader)) {
                 sessions.remove(session.leader);
@@ -74,8 +73,8 @@ final class ShareFetcher {
             }
         }
         if (!id.equals(topicId)) {
-            unvisited = new HashSet<>(newLeaders.size() > 1 ? newLeaders.keySet() : Set.of());
-            visitsEndMs = Long.MAX_VALUE;
+            unprobed = new HashSet<>(newLeaders.size() > 1 ? newLeaders.keySet() : Set.of());
+            probesEndMs = Long.MAX_VALUE;
         }
         topicId = id;
         leaders = newLeaders;
@@ -85,35 +84,35 @@ final class ShareFetcher {
     }
 
     /** Sends acknowledgements, and replaces sessions that have ended. */
-    void drive(long nowMs) {
-        lastDeliveries.drive(nowMs);
-        sessions.values().forEach(session -> session.drive(nowMs));
-        sessions.replaceAll((leader, session) -> session.hasEnded() && nowMs >= session.pace.dueMs()
-                ? new LeaderSession(member, topicId, leader, session.pace)
+    void step(long nowMs) {
+        lastDeliveries.step(nowMs);
+        sessions.values().forEach(session -> session.step(nowMs));
+        sessions.replaceAll((leader, session) -> session.hasEnded() && nowMs >= session.backoff.dueMs()
+                ? new LeaderSession(member, topicId, leader, session.backoff)
                 : session);
     }
 
-    /** A leader that had records gets its share of the lease requests. Another gets one, which finds out whether it has some now. */
+    /** Fetches for the waiting lease requests. The leaders that last had records share them. Each other leader gets one, as a probe. */
     void fetch(long nowMs) {
         sessions.values().forEach(this::giveOut);
-        if (!hasVisitedAll(nowMs)) {
+        if (!hasProbedAll(nowMs)) {
             return;
         }
         List<LeaderSession> due = new ArrayList<>(sessions.values());
         due.removeIf(session -> !session.canFetch(nowMs));
-        // Leaders that are equally due, as all are for a new member, come in no fixed order.
+        // The shuffle keeps a new member from always inFlight the same leader first.
         Collections.shuffle(due);
-        due.sort(Comparator.comparingLong(session -> session.pace.dueMs()));
+        due.sort(Comparator.comparingLong(session -> session.backoff.dueMs()));
         for (int i = 0; i < due.size() && leaseRequests.size() > 0; i++) {
             LeaderSession session = due.get(i);
-            boolean flowing = session.pace.isFlowing();
+            boolean hasRecords = session.backoff.hasRecords();
             List<LeaseRequest> chosen = leaseRequests.next(
-                    flowing ? Math.max(1, leaseRequests.size() / (due.size() - i)) : 1, ENOUGH_RECORDS);
+                    hasRecords ? Math.max(1, leaseRequests.size() / (due.size() - i)) : 1, ENOUGH_RECORDS);
             if (!chosen.isEmpty()) {
-                long waitMs = flowing || sessions.size() > 1
+                long waitMs = hasRecords || sessions.size() > 1
                         ? 0
                         : Math.min(MAX_WAIT_MS, chosen.get(0).deadlineMs() - nowMs);
-                boolean busy = passesLastDeliveries(chosen, nowMs);
+                boolean busy = areAllBusy(chosen, nowMs);
                 served.addAll(chosen);
                 session.fetch(
                         Objects.requireNonNull(leaders.get(session.leader)),
@@ -125,59 +124,55 @@ final class ShareFetcher {
         }
     }
 
-    /** A poll that ends soon gives no other records their turn, because it would take the queue for empty. */
-    private boolean passesLastDeliveries(List<LeaseRequest> chosen, long nowMs) {
-        boolean allBusy = !lastDeliveries.mayWait(nowMs)
+    /** Whether no worker could take a record that must run alone. The leader then skips such records. */
+    private boolean areAllBusy(List<LeaseRequest> chosen, long nowMs) {
+        return !lastDeliveries.mayWait(nowMs)
                 && !leaseRequests.hasIdle()
                 && chosen.stream().allMatch(request -> request.worker.leases > 0);
-        long soonMs = nowMs + 3 * LastDeliveries.OTHERS_TURN_MS;
-        return allBusy
-                || (chosen.stream().allMatch(request -> request.deadlineMs() > soonMs)
-                        && lastDeliveries.isOthersTurn(nowMs));
     }
 
     /**
      * A partition chooses where a new group begins at its first fetch. So each of several leaders gets a fetch for no records, before the
      * first record goes out. Otherwise the others would skip what is written while the worker is busy.
      */
-    private boolean hasVisitedAll(long nowMs) {
-        visitsEndMs = Math.min(visitsEndMs, nowMs + VISITS_MS);
+    private boolean hasProbedAll(long nowMs) {
+        probesEndMs = Math.min(probesEndMs, nowMs + PROBE_TIMEOUT_MS);
         for (LeaderSession session : sessions.values()) {
-            if (unvisited.contains(session.leader) && session.isNew() && session.canFetch(nowMs)) {
+            if (unprobed.contains(session.leader) && session.isNew() && session.canFetch(nowMs)) {
                 session.fetch(
                         Objects.requireNonNull(leaders.get(session.leader)),
                         0,
                         0,
                         false,
-                        () -> unvisited.remove(session.leader));
+                        () -> unprobed.remove(session.leader));
             }
         }
-        return nowMs >= visitsEndMs
+        return nowMs >= probesEndMs
                 || sessions.values().stream()
-                        .noneMatch(session -> unvisited.contains(session.leader)
-                                && session.pace.trouble().isEmpty());
+                        .noneMatch(session -> unprobed.contains(session.leader)
+                                && session.backoff.trouble().isEmpty());
     }
 
     private void answered(LeaderSession session, List<LeaseRequest> chosen) {
         chosen.forEach(served::remove);
         leaseRequests.putBack(chosen);
         if (giveOut(session) < ENOUGH_BYTES) {
-            // Whatever is left was for workers that have gone.
+            // The remaining records were fetched for workers that have gone since.
             session.fetched().release();
         }
     }
 
-    /** Returns how many bytes it gave. */
+    /** Gives the fetched records to waiting lease requests, and returns their size in bytes. */
     private long giveOut(LeaderSession session) {
         FetchedRecords fetched = session.fetched();
-        lastDeliveries.drive(MemberContext.nowMs());
+        lastDeliveries.step(MemberContext.nowMs());
         long bytes = 0;
         while (!stopping && bytes < ENOUGH_BYTES && fetched.hasNext()) {
             expireEarlierLease(fetched);
-            if (fetched.nextIsLastDelivery()) {
+            if (fetched.nextMustRunAlone()) {
                 ConsumerRecord<byte[], byte[]> record = fetched.next();
                 bytes += RecordSize.total(record);
-                lastDeliveries.place(new Locked(List.of(record), session, fetched), MemberContext.nowMs());
+                lastDeliveries.place(new LockedRecords(List.of(record), session, fetched), MemberContext.nowMs());
                 continue;
             }
             List<LeaseRequest> next = leaseRequests.next(1, 1);
@@ -197,7 +192,7 @@ final class ShareFetcher {
         worker.alone = false;
         for (int left = leaseRequest.wanted(); left > 0 && bytes < ENOUGH_BYTES && fetched.hasNext(); left--) {
             expireEarlierLease(fetched);
-            if (worker.silent || fetched.nextIsLastDelivery()) {
+            if (worker.mayHang || fetched.nextMustRunAlone()) {
                 break;
             }
             taken.add(fetched.next());
@@ -206,22 +201,21 @@ final class ShareFetcher {
         if (taken.isEmpty()) {
             leaseRequests.add(leaseRequest, MemberContext.nowMs());
         } else {
-            handOver(leaseRequest, new Locked(taken, session, fetched));
+            handOver(leaseRequest, new LockedRecords(taken, session, fetched));
         }
         return bytes;
     }
 
-    private void handOver(LeaseRequest leaseRequest, Locked locked) {
-        // The records and their text exist together.
-        leaseRequest.worker.holds(
+    private void handOver(LeaseRequest leaseRequest, LockedRecords locked) {
+        // Twice the size, because the records and their rendered text are in the heap at the same time.
+        leaseRequest.worker.setUnsentBytes(
                 2 * locked.records().stream().mapToLong(RecordSize::total).sum());
         if (locked.fetch().terms.holdsLeases()) {
             stored.grant(
                     leaseRequest,
                     topicId,
                     locked.records(),
-                    place ->
-                            locked.session().acknowledgements.add(AcknowledgementBatch.release(place, place.offset())));
+                    place -> locked.session().acknowledgements.add(AcknowledgementBatch.unused(place, place.offset())));
         } else {
             leaseRequest.result.complete(locked.records().stream()
                     .map(record -> leaseOfSession(record, leaseRequest.worker, locked))
@@ -230,9 +224,9 @@ final class ShareFetcher {
     }
 
     private ConsumerRecord<byte[], byte[]> leaseOfSession(
-            ConsumerRecord<byte[], byte[]> record, Worker worker, Locked locked) {
+            ConsumerRecord<byte[], byte[]> record, Worker worker, LockedRecords locked) {
         FetchedRecords fetched = locked.fetch();
-        // Whole seconds of waiting shorten the lease that the worker is told.
+        // The worker is told the lease less the whole seconds that the record has waited here.
         int leaseMs = fetched.lockMs - (int) ((MemberContext.nowMs() - fetched.atMs) / 1_000 * 1_000);
         worker.leases++;
         Lease lease = member.leases()
@@ -253,7 +247,7 @@ final class ShareFetcher {
 
     /** Gives back the records that no worker has taken. The end of a session would cost each a delivery. */
     void releaseUntaken() {
-        lastDeliveries.release(MemberContext.nowMs());
+        lastDeliveries.stopWaiting(MemberContext.nowMs());
         sessions.values().forEach(session -> session.fetched().release());
     }
 
@@ -267,7 +261,7 @@ final class ShareFetcher {
     }
 
     boolean wasEmptyAfter(long timeMs) {
-        return sessions.values().stream().allMatch(session -> session.pace.wasEmptyAfter(timeMs));
+        return sessions.values().stream().allMatch(session -> session.backoff.wasEmptyAfter(timeMs));
     }
 
     Emptiness emptiness() {
@@ -277,27 +271,27 @@ final class ShareFetcher {
                 .orElse(Emptiness.UNKNOWN);
     }
 
-    /** Gives no more records out. The leases of its sessions end by no fault of their workers, so their deliveries do not count (G5). */
+    /** Stops giving records out. It returns the records of its sessions' leases, so that the node's stop uses up no delivery (G5). */
     void stop() {
         stopping = true;
         releaseUntaken();
         if (member.queue().member().isEmpty()) {
             member.leases()
                     .forEach((place, holder) ->
-                            holder.session().acknowledgements.add(AcknowledgementBatch.release(place, place.offset())));
+                            holder.session().acknowledgements.add(AcknowledgementBatch.unused(place, place.offset())));
         }
     }
 
     Optional<String> trouble() {
         return sessions.values().stream()
-                .flatMap(session -> session.pace.trouble().stream())
+                .flatMap(session -> session.backoff.trouble().stream())
                 .findFirst();
     }
 
     /** How long it is until a leader's pause ends, but at most this long. */
     long untilDueMs(long mostMs, long nowMs) {
         return sessions.values().stream()
-                .mapToLong(session -> session.pace.dueMs())
+                .mapToLong(session -> session.backoff.dueMs())
                 .filter(dueMs -> dueMs > nowMs)
                 .map(dueMs -> dueMs - nowMs)
                 .reduce(mostMs, Math::min);
@@ -305,7 +299,7 @@ final class ShareFetcher {
 
     /** Ends all sessions, and refuses the lease requests that they serve. */
     void end(HttpError refusal) {
-        lastDeliveries.release(MemberContext.nowMs());
+        lastDeliveries.stopWaiting(MemberContext.nowMs());
         sessions.values().forEach(session -> session.end(refusal.reason()));
         sessions.clear();
         served.forEach(leaseRequest -> leaseRequest.result.completeExceptionally(refusal));

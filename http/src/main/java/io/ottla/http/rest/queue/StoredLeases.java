@@ -19,50 +19,54 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has share partitions turn a member's locks into leases, and passes workers' verdicts on to them. Verdicts may come through other nodes,
- * so it asks after the leases that it has given out: a stream needs to know when it has room, and whether its worker hangs.
+ * Has share partitions turn a member's locks into leases, and forwards workers' verdicts to them. A verdict may go through another node, so
+ * this class polls the leaders for the leases that it has granted. That tells a stream when it has room, and whether its worker hangs.
  */
 final class StoredLeases {
-    private static final long SOONEST_LOOK_MS = 5;
+    private static final long MIN_POLL_INTERVAL_MS = 5;
 
-    /** For a stream that waits for room. */
-    private static final long LATEST_LOOK_MS = 250;
+    /** The longest interval between the polls of a lease whose stream waits for room. */
+    private static final long MAX_POLL_INTERVAL_MS = 250;
 
-    private static final long IDLE_LOOK_MS = 2_000;
+    private static final long IDLE_POLL_INTERVAL_MS = 2_000;
 
     /** A lease whose leader does not answer is forgotten so long after its end. */
     private static final long FORGOTTEN_AFTER_MS = 60_000;
+
+    /** A job that a worker gives back waits this long, so that a worker which always gives it back still gets the jobs behind it. */
+    private static final int UNBEGUN_DELAY_MS = 1_000;
 
     private final MemberContext member;
     private final LeaseCalls calls;
     private final WaitingRequests leaseRequests;
     private final Function<StoredLease, String> receipts;
     private final SecureRandom random = new SecureRandom();
-    private final Map<Place, Given> given = new HashMap<>();
-    private long nextLookMs = Long.MAX_VALUE;
+    private final Map<Place, Granted> granted = new HashMap<>();
+    private long nextPollMs = Long.MAX_VALUE;
     private @Nullable HttpError ending;
 
-    private static final class Given {
+    private static final class Granted {
         final StoredLease lease;
         final Worker worker;
         final long sinceMs = MemberContext.nowMs();
         long untilMs;
-        long lookedAtMs = sinceMs;
-        boolean looking;
+        long polledAtMs = sinceMs;
+        boolean polling;
 
-        Given(StoredLease lease, Worker worker) {
+        Granted(StoredLease lease, Worker worker) {
             this.lease = lease;
             this.worker = worker;
             this.untilMs = sinceMs + lease.durationMs();
         }
 
-        /** A quick job's end is noticed soon, and a long one costs few questions. */
-        long lookAtMs() {
+        /** The interval grows with the lease's age. So the end of a quick job is noticed soon, and a long job costs few polls. */
+        long pollAtMs() {
             long pauseMs = worker.parked == null || worker.isClosed()
-                    ? IDLE_LOOK_MS
+                    ? IDLE_POLL_INTERVAL_MS
                     : Math.min(
-                            LATEST_LOOK_MS, Math.max(SOONEST_LOOK_MS + worker.leases / 2, (lookedAtMs - sinceMs) / 4));
-            return Math.min(lookedAtMs + pauseMs, Math.max(untilMs, lookedAtMs + MemberContext.RETRY_MS));
+                            MAX_POLL_INTERVAL_MS,
+                            Math.max(MIN_POLL_INTERVAL_MS + worker.leases / 2, (polledAtMs - sinceMs) / 4));
+            return Math.min(polledAtMs + pauseMs, Math.max(untilMs, polledAtMs + MemberContext.RETRY_MS));
         }
     }
 
@@ -85,10 +89,10 @@ final class StoredLeases {
         List<CompletableFuture<Answer>> answers = new ArrayList<>();
         for (ConsumerRecord<byte[], byte[]> record : records) {
             Place place = FetchedRecords.place(record);
-            Given earlier = given.get(place);
+            Granted earlier = granted.get(place);
             if (earlier != null) {
-                // If that lease has expired, its worker must not get this one.
-                look(earlier);
+                // If the earlier lease has expired, its stream must end before it can get this record again.
+                poll(earlier);
             }
             StoredLease lease = new StoredLease(
                     member.queue().topic(), topicId, place, random.nextLong(1, Long.MAX_VALUE), LeaseCalls.BY_SETTING);
@@ -102,15 +106,15 @@ final class StoredLeases {
         }
         var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenRun(() -> {
-                    // Whole seconds of waiting shorten the lease that the worker is told.
+                    // The worker is told the lease less the whole seconds that the grant has taken.
                     long waitedMs = (MemberContext.nowMs() - askedMs) / 1_000 * 1_000;
-                    boolean wanted = ending == null && !request.worker.silent && !request.worker.isGone();
+                    boolean wanted = ending == null && !request.worker.mayHang && !request.worker.probeStopped();
                     List<ConsumerRecord<byte[], byte[]>> leased = new ArrayList<>();
                     for (int i = 0; i < records.size(); i++) {
                         Answer answer = answers.get(i).join();
                         StoredLease lease = leases.get(i).lasting(answer.leftMs());
                         if (answer.status() == Status.TAKEN && wanted && answer.leftMs() > waitedMs) {
-                            note(new Given(lease, request.worker));
+                            track(new Granted(lease, request.worker));
                             leased.add(new LeasedRecord(
                                     records.get(i), receipts.apply(lease), (int) (answer.leftMs() - waitedMs)));
                         } else if (answer.status() == Status.TAKEN) {
@@ -127,7 +131,7 @@ final class StoredLeases {
         } else if (ending != null) {
             request.result.completeExceptionally(ending);
         } else {
-            request.worker.holds(0);
+            request.worker.setUnsentBytes(0);
             leaseRequests.putBack(List.of(request));
         }
     }
@@ -136,63 +140,65 @@ final class StoredLeases {
         var unused = calls.send(lease, AcknowledgementBatch.UNUSED, LeaseCalls.BY_SETTING, "");
     }
 
-    private void note(Given lease) {
+    private void track(Granted lease) {
         lease.worker.leases++;
-        Given earlier = given.put(lease.lease.place(), lease);
+        Granted earlier = granted.put(lease.lease.place(), lease);
         if (earlier != null) {
             leaseRequests.leaseEnded(earlier.worker, lease.sinceMs);
         }
-        nextLookMs = Math.min(nextLookMs, lease.sinceMs + SOONEST_LOOK_MS);
+        nextPollMs = Math.min(nextPollMs, lease.sinceMs + MIN_POLL_INTERVAL_MS);
     }
 
     /** Completes {@code result} with a renewed lease's duration, otherwise with 0; or with an {@link HttpError}. */
-    void say(StoredLease lease, Verdict verdict, CompletableFuture<Integer> result) {
+    void sendVerdict(StoredLease lease, Verdict verdict, CompletableFuture<Integer> result) {
         int otherwiseMs = verdict.type() == AcknowledgeType.RENEW ? lease.durationMs() : LeaseCalls.BY_SETTING;
-        var unused = calls.send(lease, verdict.type().id, verdict.durationMs().orElse(otherwiseMs), verdict.reason())
-                .whenComplete((answer, failure) -> {
-                    if (failure != null) {
-                        result.completeExceptionally(failure);
-                        return;
-                    }
-                    learn(lease, answer);
-                    QueueErrors.of(answer.status())
-                            .ifPresentOrElse(result::completeExceptionally, () -> result.complete(answer.leftMs()));
-                });
+        CompletableFuture<Answer> sent = verdict.begun()
+                ? calls.send(lease, verdict.type().id, verdict.durationMs().orElse(otherwiseMs), verdict.reason())
+                : calls.send(lease, AcknowledgementBatch.UNUSED, UNBEGUN_DELAY_MS, "");
+        var unused = sent.whenComplete((answer, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+                return;
+            }
+            onAnswer(lease, answer);
+            QueueErrors.of(answer.status())
+                    .ifPresentOrElse(result::completeExceptionally, () -> result.complete(answer.leftMs()));
+        });
     }
 
-    /** Asks after the leases that are due. */
-    void drive(long nowMs) {
-        if (nowMs < nextLookMs) {
+    /** Polls the leases that are due. */
+    void step(long nowMs) {
+        if (nowMs < nextPollMs) {
             return;
         }
-        nextLookMs = given.isEmpty() ? Long.MAX_VALUE : nowMs + LATEST_LOOK_MS;
-        for (Given lease : given.values()) {
-            if (!lease.looking && nowMs >= lease.lookAtMs()) {
-                look(lease);
-            } else if (!lease.looking) {
-                nextLookMs = Math.min(nextLookMs, Math.max(nowMs + SOONEST_LOOK_MS, lease.lookAtMs()));
+        nextPollMs = granted.isEmpty() ? Long.MAX_VALUE : nowMs + MAX_POLL_INTERVAL_MS;
+        for (Granted lease : granted.values()) {
+            if (!lease.polling && nowMs >= lease.pollAtMs()) {
+                poll(lease);
+            } else if (!lease.polling) {
+                nextPollMs = Math.min(nextPollMs, Math.max(nowMs + MIN_POLL_INTERVAL_MS, lease.pollAtMs()));
             }
         }
     }
 
-    private void look(Given lease) {
-        lease.looking = true;
+    private void poll(Granted lease) {
+        lease.polling = true;
         var unused = calls.send(lease.lease, LeaseCalls.LOOK, LeaseCalls.BY_SETTING, "")
                 .whenComplete((answer, failure) -> {
-                    lease.looking = false;
-                    lease.lookedAtMs = MemberContext.nowMs();
-                    nextLookMs = Math.min(nextLookMs, lease.lookAtMs());
+                    lease.polling = false;
+                    lease.polledAtMs = MemberContext.nowMs();
+                    nextPollMs = Math.min(nextPollMs, lease.pollAtMs());
                     if (failure == null) {
-                        learn(lease.lease, answer);
+                        onAnswer(lease.lease, answer);
                     } else if (((HttpError) failure).code() != QueueErrors.UNAVAILABLE
-                            || lease.lookedAtMs > lease.untilMs + FORGOTTEN_AFTER_MS) {
-                        learn(lease.lease, new Answer(Status.GONE, 0));
+                            || lease.polledAtMs > lease.untilMs + FORGOTTEN_AFTER_MS) {
+                        onAnswer(lease.lease, new Answer(Status.GONE, 0));
                     }
                 });
     }
 
-    private void learn(StoredLease lease, Answer answer) {
-        Given known = given.get(lease.place());
+    private void onAnswer(StoredLease lease, Answer answer) {
+        Granted known = granted.get(lease.place());
         boolean refused = answer.status().compareTo(Status.RENEWAL_FORBIDDEN) >= 0;
         if (known == null || known.lease.number() != lease.number() || refused) {
             return;
@@ -201,24 +207,24 @@ final class StoredLeases {
             known.untilMs = MemberContext.nowMs() + answer.leftMs();
             return;
         }
-        given.remove(lease.place());
+        granted.remove(lease.place());
         if (answer.status() == Status.EXPIRED) {
             leaseRequests.leaseExpired(known.worker);
         }
         leaseRequests.leaseEnded(known.worker, MemberContext.nowMs());
     }
 
-    /** How long it is until the next question, but at most this long. */
+    /** The time until the next poll, but at most this long. */
     long untilDueMs(long mostMs, long nowMs) {
-        return nextLookMs == Long.MAX_VALUE ? mostMs : Math.max(0, Math.min(mostMs, nextLookMs - nowMs));
+        return nextPollMs == Long.MAX_VALUE ? mostMs : Math.max(0, Math.min(mostMs, nextPollMs - nowMs));
     }
 
     /** Whether none of the leases that it has given out runs, as far as it knows. */
     boolean isEmpty() {
-        return given.isEmpty();
+        return granted.isEmpty();
     }
 
-    /** The user has lost a right. */
+    /** Fails all open calls, because the user has lost a right. */
     void refuseCalls(HttpError refusal) {
         calls.refuseAll(refusal);
     }

@@ -15,11 +15,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.MetadataResponse;
 
-/** Keeps a member's knowledge of its topic's id and leaders fresh. */
+/** Reads the id and the leaders of a member's topic, every 2 s and after failures. */
 final class TopicLeaders {
     private static final long REFRESH_MS = 2_000;
 
-    /** A broker may hear of a new topic after the worker has. */
+    /** A topic is unknown only after so many answers without it, because a broker may learn of a new topic later than the worker. */
     private static final int MISSES_UNTIL_UNKNOWN = 5;
 
     private final MemberContext member;
@@ -27,7 +27,7 @@ final class TopicLeaders {
     private Backoff unreachable = pauses();
     private Optional<String> trouble = Optional.of("the cluster has not answered yet");
     private boolean exists;
-    private boolean asking;
+    private boolean inFlight;
     private long earliestMs;
     private long dueMs = Long.MIN_VALUE;
     private int misses;
@@ -42,19 +42,19 @@ final class TopicLeaders {
         return exists;
     }
 
-    /** Why some partitions cannot be asked. */
+    /** Why some partitions have no known leader. */
     Optional<String> trouble() {
         return trouble;
     }
 
-    /** Something suggests that a leader has changed. */
-    void doubt() {
+    /** Brings the next read forward, because a leader may have changed. */
+    void refreshSoon() {
         dueMs = Math.min(dueMs, earliestMs);
     }
 
-    void drive(long nowMs) {
-        if (!asking && nowMs >= dueMs) {
-            asking = true;
+    void step(long nowMs) {
+        if (!inFlight && nowMs >= dueMs) {
+            inFlight = true;
             member.connections()
                     .any()
                     .send(
@@ -75,7 +75,7 @@ final class TopicLeaders {
     }
 
     private void answered(Optional<String> newTrouble, long pauseMs) {
-        asking = false;
+        inFlight = false;
         trouble = newTrouble;
         earliestMs = MemberContext.nowMs() + pauseMs;
         dueMs = trouble.isPresent() ? earliestMs : earliestMs + REFRESH_MS;

@@ -4,12 +4,13 @@ import java.util.OptionalInt;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 
 /**
- * What a worker says of a leased record.
+ * A worker's verdict on a leased record.
  *
  * @param durationMs of a renewed lease, or of the delay after a release
  * @param reason of a rejection; may be empty
+ * @param begun false for the release of a job that the worker has not begun. That delivery does not count
  */
-public record Verdict(AcknowledgeType type, OptionalInt durationMs, String reason) {
+public record Verdict(AcknowledgeType type, OptionalInt durationMs, String reason, boolean begun) {
     /** The longest lease and the longest delay. */
     public static final int MAX_DURATION_MS = 12 * 3_600_000;
 
@@ -19,8 +20,8 @@ public record Verdict(AcknowledgeType type, OptionalInt durationMs, String reaso
     /** The longest reason. */
     public static final int MAX_REASON_CHARS = 1_000;
 
-    /** Whether it needs a lease that the partition holds. A member's renewal tells its own duration. */
+    /** Whether it needs a lease that the partition stores. A renewal does not: its answer has the duration that a session's lock allows. */
     boolean needsStoredLease() {
-        return !reason.isEmpty() || (type == AcknowledgeType.RELEASE && durationMs.orElse(0) > 0);
+        return !begun || !reason.isEmpty() || (type == AcknowledgeType.RELEASE && durationMs.orElse(0) > 0);
     }
 }

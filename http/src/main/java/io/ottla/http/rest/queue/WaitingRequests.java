@@ -14,17 +14,19 @@ import org.slf4j.LoggerFactory;
 
 /** The lease requests of one member that no fetch is running for, oldest first. The limit on open streams bounds them. */
 final class WaitingRequests {
-    private static final RateLimitedLog silentStreams =
+    private static final RateLimitedLog expiredStreams =
             new RateLimitedLog(LoggerFactory.getLogger(WaitingRequests.class)::warn);
 
     private final Deque<LeaseRequest> waiting = new ArrayDeque<>();
     private final List<LeaseRequest> joining = new ArrayList<>();
 
-    /** A worker that holds all the leases it may waits aside, until one of them ends. */
+    /** Adds a request. That of a worker without room is parked until one of its leases ends. */
     void add(LeaseRequest leaseRequest, long nowMs) {
         leaseRequest.begin(nowMs);
-        if (leaseRequest.worker.silent) {
-            leaseRequest.result.completeExceptionally(QueueErrors.silentStream());
+        if (leaseRequest.worker.isDraining()) {
+            leaseRequest.endEmpty();
+        } else if (leaseRequest.worker.mayHang) {
+            leaseRequest.result.completeExceptionally(QueueErrors.expiredStream());
         } else if (leaseRequest.worker.room() == 0) {
             leaseRequest.worker.parked = leaseRequest;
         } else {
@@ -34,11 +36,11 @@ final class WaitingRequests {
 
     /** Ends the worker's stream. Otherwise the stream of a hung worker would use up the deliveries of one record after another. */
     void leaseExpired(Worker worker) {
-        if (worker.silent || worker.isClosed()) {
+        if (worker.mayHang || worker.hasStopped()) {
             return;
         }
-        worker.silent = true;
-        silentStreams.warn(
+        worker.mayHang = true;
+        expiredStreams.warn(
                 System.nanoTime(),
                 "a worker of share group " + worker.queue.group() + " let a lease on topic " + worker.queue.topic()
                         + " expire; its stream is ended");
@@ -46,7 +48,7 @@ final class WaitingRequests {
                 .filter(leaseRequest -> leaseRequest.worker.equals(worker))
                 .toList();
         waiting.removeAll(own);
-        own.forEach(leaseRequest -> leaseRequest.result.completeExceptionally(QueueErrors.silentStream()));
+        own.forEach(leaseRequest -> leaseRequest.result.completeExceptionally(QueueErrors.expiredStream()));
     }
 
     void leaseEnded(Worker worker, long nowMs) {
@@ -54,7 +56,7 @@ final class WaitingRequests {
         unpark(worker, nowMs);
     }
 
-    /** The worker may have room again. */
+    /** Adds the worker's parked request again, because the worker may have room now. */
     void unpark(Worker worker, long nowMs) {
         LeaseRequest parked = worker.parked;
         if (parked != null) {
@@ -63,19 +65,19 @@ final class WaitingRequests {
         }
     }
 
-    /** The member has joined its group. */
+    /** Completes the requests that waited only until the member has joined its group. */
     void joined() {
         joining.forEach(LeaseRequest::endEmpty);
         joining.clear();
     }
 
     /** Removes the oldest lease requests whose clients are still there, until they are so many or want so many records. */
-    List<LeaseRequest> next(int maxTakes, int enoughRecords) {
+    List<LeaseRequest> next(int maxRequests, int enoughRecords) {
         List<LeaseRequest> next = new ArrayList<>();
         int records = 0;
-        while (!waiting.isEmpty() && next.size() < maxTakes && records < enoughRecords) {
+        while (!waiting.isEmpty() && next.size() < maxRequests && records < enoughRecords) {
             LeaseRequest leaseRequest = waiting.remove();
-            if (leaseRequest.worker.isGone()) {
+            if (leaseRequest.worker.probeStopped()) {
                 leaseRequest.endEmpty();
             } else {
                 next.add(leaseRequest);
@@ -93,18 +95,18 @@ final class WaitingRequests {
     /** Removes the oldest lease request of a worker without leases. */
     Optional<LeaseRequest> nextIdle() {
         Optional<LeaseRequest> idle = waiting.stream()
-                .filter(leaseRequest -> leaseRequest.worker.leases == 0 && !leaseRequest.worker.isGone())
+                .filter(leaseRequest -> leaseRequest.worker.leases == 0 && !leaseRequest.worker.probeStopped())
                 .findFirst();
         idle.ifPresent(waiting::remove);
         return idle;
     }
 
-    /** Lease requests for which a fetch has brought nothing keep their turn. */
+    /** Puts requests for which a fetch has brought no records back at the head of the queue. */
     void putBack(List<LeaseRequest> leaseRequests) {
         for (int i = leaseRequests.size() - 1; i >= 0; i--) {
             LeaseRequest leaseRequest = leaseRequests.get(i);
-            if (leaseRequest.worker.silent) {
-                leaseRequest.result.completeExceptionally(QueueErrors.silentStream());
+            if (leaseRequest.worker.mayHang) {
+                leaseRequest.result.completeExceptionally(QueueErrors.expiredStream());
             } else {
                 waiting.addFirst(leaseRequest);
             }
@@ -118,13 +120,13 @@ final class WaitingRequests {
      */
     void expire(LongPredicate wasEmptyAfter, Emptiness why, Optional<String> trouble, long nowMs) {
         Predicate<LeaseRequest> ends = leaseRequest -> {
-            if (leaseRequest.worker.isClosed()
+            if (leaseRequest.worker.hasStopped()
                     || (nowMs >= leaseRequest.deadlineMs() && wasEmptyAfter.test(leaseRequest.sinceMs()))) {
-                leaseRequest.worker.gotNothing(why);
+                leaseRequest.worker.setEmptiness(why);
                 leaseRequest.endEmpty();
-            } else if (leaseRequest.isOutOfPatience(nowMs)) {
+            } else if (leaseRequest.hasTimedOut(nowMs)) {
                 // Only a quota keeps the node from asking a leader for so long.
-                leaseRequest.worker.gotNothing(Emptiness.THROTTLED);
+                leaseRequest.worker.setEmptiness(Emptiness.THROTTLED);
                 trouble.ifPresentOrElse(
                         reason -> leaseRequest.result.completeExceptionally(
                                 HttpError.coded(QueueErrors.UNAVAILABLE, "The queue cannot be read now: " + reason)),

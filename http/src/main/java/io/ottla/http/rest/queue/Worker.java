@@ -14,15 +14,16 @@ public final class Worker implements AutoCloseable {
     private final BooleanSupplier hasLeft;
     private final ReadMemory.Account unsent;
     private volatile boolean closed;
+    private volatile boolean draining;
     private volatile Emptiness emptiness = Emptiness.UNKNOWN;
 
-    /** Only the thread of the worker's member uses these four. */
+    /** The number of its running leases. Only its member's thread uses this field and the next three. */
     int leases;
 
     /** It has let a lease expire. It may hang, so it gets no more records (G5). */
-    boolean silent;
+    boolean mayHang;
 
-    /** A record on its last delivery is with it, or waits for it. So it gets nothing while it holds a lease (G5). */
+    /** A record that must run alone is with it, or waits for it. So it gets no records while it holds a lease (G5). */
     boolean alone;
 
     @Nullable
@@ -46,7 +47,7 @@ public final class Worker implements AutoCloseable {
         return emptiness;
     }
 
-    void gotNothing(Emptiness why) {
+    void setEmptiness(Emptiness why) {
         emptiness = why;
     }
 
@@ -55,20 +56,34 @@ public final class Worker implements AutoCloseable {
         return closed;
     }
 
-    /** Looks at the client's socket, which takes several system calls. */
-    boolean isGone() {
+    /** Whether it has asked to get no more records. It may still acknowledge those that it holds. */
+    public boolean isDraining() {
+        return draining;
+    }
+
+    void drain() {
+        draining = true;
+    }
+
+    /** Whether it takes no more records, because it drains or its response has ended. */
+    public boolean hasStopped() {
+        return closed || draining;
+    }
+
+    /** Like {@link #hasStopped}, but it first probes the client's socket. That takes several system calls. */
+    boolean probeStopped() {
         if (!closed && hasLeft.getAsBoolean()) {
             close();
         }
-        return closed;
+        return hasStopped();
     }
 
     /** Counts the heap that its records take until they are sent. */
-    synchronized void holds(long bytes) {
+    synchronized void setUnsentBytes(long bytes) {
         unsent.set(closed ? 0 : bytes);
     }
 
-    /** Its response has ended. Thread-safe. */
+    /** Notes that its response has ended. Thread-safe. */
     @Override
     public synchronized void close() {
         closed = true;

@@ -8,6 +8,7 @@ import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
  * @param meters charge what topic streams read
  * @param ignoreResets whether a completely written response counts as delivered although its connection was reset
  * @param allows what the cluster's level allows now
+ * @param isStarting whether the node's Kafka port does not answer yet
  * @param longestProduce a request that produces for so long is answered with 408 and ended
  * @param produceLimits how much requests of version 3 may produce
  * @param tls how the other nodes are called, if they speak TLS
@@ -38,6 +40,7 @@ public record RestSettings(
         ByteMeters meters,
         boolean ignoreResets,
         Predicate<Capability> allows,
+        BooleanSupplier isStarting,
         Duration longestProduce,
         ProduceLimits produceLimits,
         Optional<HttpsConnectionContext> tls) {

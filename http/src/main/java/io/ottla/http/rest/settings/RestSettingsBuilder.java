@@ -9,6 +9,7 @@ import io.ottla.limits.ReadMemory;
 import io.ottla.web.peer.PeerNodes;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Builds {@link RestSettings}, starting from the defaults. */
@@ -31,6 +32,7 @@ public final class RestSettingsBuilder {
     private ByteMeters meters = ByteMeters.NONE;
     private boolean ignoreResets;
     private Predicate<Capability> allows = capability -> false;
+    private BooleanSupplier isStarting = () -> false;
     private Duration longestProduce = Duration.ofDays(1);
     private ProduceLimits produceLimits = ProduceLimits.none();
     private Optional<HttpsConnectionContext> tls = Optional.empty();
@@ -76,6 +78,12 @@ public final class RestSettingsBuilder {
         return this;
     }
 
+    /** Sets {@link RestSettings#isStarting}. */
+    public RestSettingsBuilder isStarting(BooleanSupplier value) {
+        isStarting = value;
+        return this;
+    }
+
     /** Sets {@link RestSettings#ignoreResets}. */
     public RestSettingsBuilder ignoreResets(boolean value) {
         ignoreResets = value;
@@ -113,6 +121,7 @@ public final class RestSettingsBuilder {
                 meters,
                 ignoreResets,
                 allows,
+                isStarting,
                 longestProduce,
                 produceLimits,
                 tls);

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -56,7 +57,27 @@ public final class StreamAnswer {
     private static final int MAX_OPEN_ANSWERS = 64;
     private static final int MAX_TEXT_CHARS = 64 * 1024;
 
+    private static final Dialogue NO_DIALOGUE =
+            new Dialogue(text -> CompletableFuture.completedFuture(Optional.empty()), Optional::empty);
+
     private StreamAnswer() {}
+
+    /**
+     * What a WebSocket sends beside records.
+     *
+     * @param answers gives the answer to a client's text, if it has one
+     * @param afterRecords gives a text that follows the last record. The socket then stays open for answers; without a text it closes
+     */
+    public record Dialogue(
+            Function<String, CompletionStage<Optional<String>>> answers, Supplier<Optional<String>> afterRecords) {
+        private Source<Message, NotUsed> ending() {
+            return afterRecords
+                    .get()
+                    .map(text ->
+                            Source.<Message>single(TextMessage.create(text)).concat(Source.<Message>never()))
+                    .orElseGet(Source::empty);
+        }
+    }
 
     /**
      * Whether a call wants an endless answer rather than a document.
@@ -104,7 +125,7 @@ public final class StreamAnswer {
             Optional<EventIds> positions,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answer(call, memory, positions, format, records, false, StreamAnswer::noAnswer);
+        return answer(call, memory, positions, format, records, false, NO_DIALOGUE);
     }
 
     /** An answer without event ids. If the records fail with an {@link HttpError}, that error is its last element. */
@@ -113,7 +134,7 @@ public final class StreamAnswer {
             ReadMemory memory,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records) {
-        return answering(call, memory, format, records, StreamAnswer::noAnswer);
+        return answering(call, memory, format, records, NO_DIALOGUE);
     }
 
     /** The same, where the texts that a client sends on a WebSocket may get answers among the records. */
@@ -122,8 +143,8 @@ public final class StreamAnswer {
             ReadMemory memory,
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
-            Function<String, CompletionStage<Optional<String>>> answers) {
-        return answer(call, memory, Optional.empty(), format, records, true, answers);
+            Dialogue dialogue) {
+        return answer(call, memory, Optional.empty(), format, records, true, dialogue);
     }
 
     private static HttpResponse answer(
@@ -133,7 +154,7 @@ public final class StreamAnswer {
             ChosenFormats format,
             Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records,
             boolean explains,
-            Function<String, CompletionStage<Optional<String>>> answers) {
+            Dialogue dialogue) {
         var limited = limited(
                 call, weighed(call, memory, positions.map(EventIds::partitions).orElse(0), records));
         call.reserveStream();
@@ -143,13 +164,14 @@ public final class StreamAnswer {
         if (upgrade.isPresent()) {
             Source<Message, NotUsed> texts = limited.mapConcat(some -> some)
                     .via(Rendering.each(call, format, record -> unsent.rendered(RecordOutput.one(format, record))))
-                    .via(unsent.messages());
+                    .via(unsent.messages())
+                    .concatLazy(Source.lazySource(dialogue::ending));
             Source<Message, NotUsed> messages = explains ? StreamGuard.explainedMessages(texts) : texts;
             Source<Message, ?> tracked = call.exchange().delivery().track(messages.via(StreamGuard.messages(call)));
             return upgrade.get()
                     .handleMessagesWith(Flow.<Message>create()
                             .flatMapConcat(StreamAnswer::textOf)
-                            .mapAsyncUnordered(MAX_OPEN_ANSWERS, answers::apply)
+                            .mapAsyncUnordered(MAX_OPEN_ANSWERS, dialogue.answers()::apply)
                             .<Message>mapConcat(answer -> answer.<Message>map(TextMessage::create).stream()
                                     .toList())
                             .merge(tracked, true));
@@ -187,10 +209,6 @@ public final class StreamAnswer {
             AkkaStages.inPlace(ended).whenComplete((done, failure) -> charge.close());
             return value;
         });
-    }
-
-    private static CompletionStage<Optional<String>> noAnswer(String unusedText) {
-        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     /** The beginning of a text. A binary message is read and dropped. */

@@ -85,6 +85,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
                 .put("delayed", counts.delayed())
                 .put("dead_letters_waiting", counts.deadLettersWaiting())
                 .put("oldest_age_ms", counts.oldestAgeMs())
+                .put("held_back", counts.heldBack())
                 .putObject("dropped")
                 .put("rejected", counts.dropped().rejected())
                 .put("delivery_limit", counts.dropped().deliveryLimit())

@@ -4,6 +4,7 @@ import akka.NotUsed;
 import akka.http.javadsl.model.HttpResponse;
 import akka.http.javadsl.model.headers.CacheControl;
 import akka.http.javadsl.model.headers.CacheDirectives;
+import akka.http.javadsl.model.headers.RawHeader;
 import akka.japi.Pair;
 import akka.stream.javadsl.Source;
 import akka.util.ByteString;
@@ -12,8 +13,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.http.rest.format.ChosenFormats;
 import io.ottla.http.rest.format.SchemaFormats;
 import io.ottla.http.rest.queue.Acknowledgements;
-import io.ottla.http.rest.queue.Acknowledgements.Said;
+import io.ottla.http.rest.queue.Acknowledgements.ReceiptVerdict;
+import io.ottla.http.rest.queue.QueueErrors;
 import io.ottla.http.rest.queue.QueueId;
+import io.ottla.http.rest.queue.QueueStreams;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.queue.Worker;
 import io.ottla.http.rest.stream.Rendering;
@@ -23,6 +26,7 @@ import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
+import io.ottla.web.endpoint.Handler;
 import io.ottla.web.endpoint.HttpError;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +41,16 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** A topic as a work queue: workers lease its records on any node, and acknowledge them by their receipts on any node. */
-record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements acknowledgements, SchemaFormats schemas) {
+record QueueEndpoints(
+        ClusterAccess cluster,
+        Queues queues,
+        Acknowledgements acknowledgements,
+        QueueStreams streams,
+        SchemaFormats schemas) {
     static final String GROUP = "/v3/clusters/{cluster_id}/share-groups/{share_group_id}";
     private static final String KIND = "KafkaLeasedRecord";
+    private static final String STREAM_ID = "Ottla-Stream-Id";
+    private static final String DRAINED = "{\"drained\":true}";
     private static final long DEFAULT_WAIT_MS = 20_000;
     private static final long MAX_WAIT_MS = 50_000;
     private static final int MAX_RECORDS = 500;
@@ -52,25 +63,48 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
         all.add(Endpoint.get(
                         GROUP + "/topics/{topic_name}/records",
                         "Lease records of a queue, once or as a stream",
-                        cluster.in(this::lease))
+                        onceStarted(cluster.in(this::lease)))
                 .asking("timeout_ms", "max_records", Verdicts.LEASE_MS, "limit", "key_format", "value_format")
                 .answering("KafkaLeasedRecordList"));
         all.add(Endpoint.post(
                         GROUP + "/acknowledgements",
                         "Accept, release, reject or renew leased records",
-                        cluster.writing(this::acknowledgeAll))
+                        onceStarted(cluster.writing(this::acknowledgeAll)))
                 .taking("ReceiptsRequest")
                 .answering("KafkaReceiptOutcomeList"));
+        all.add(Endpoint.post(
+                        GROUP + "/streams/{stream_id}/drain",
+                        "Stop the new records of a stream",
+                        onceStarted(cluster.in(this::drain)))
+                .answering("KafkaReceiptOutcome"));
         for (AcknowledgeType type : Verdicts.TYPES) {
             String verb = type.name().toLowerCase(Locale.ROOT);
             all.add(Endpoint.post(
                             GROUP + "/receipts/{receipt}/" + verb,
                             type.name().charAt(0) + verb.substring(1) + " one leased record",
-                            cluster.in((call, links) -> acknowledgeOne(call, links, type)))
+                            onceStarted(cluster.in((call, links) -> acknowledgeOne(call, links, type))))
                     .asking(Verdicts.takenBy(type).toArray(String[]::new))
                     .answering("KafkaReceiptOutcome"));
         }
         return all;
+    }
+
+    /** A call that waited for the node's start could outlast its lease. The worker should go to another node instead. */
+    private Handler onceStarted(Handler handler) {
+        return call -> {
+            if (cluster.kafka().settings().isStarting().getAsBoolean()) {
+                throw QueueErrors.starting();
+            }
+            return handler.handle(call);
+        };
+    }
+
+    private CompletionStage<HttpResponse> drain(Call call, Links links) {
+        String group = call.parameter("share_group_id");
+        String id = call.parameter("stream_id");
+        String path = new Links("", links.clusterId()).url("share-groups", group, "streams", id, "drain");
+        return streams.drain(call, group, id, path)
+                .thenApply(done -> Json.response(200, Json.object().put("error_code", Acknowledgements.TAKEN)));
     }
 
     private CompletionStage<HttpResponse> lease(Call call, Links links) {
@@ -94,11 +128,16 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
             return queues.join(worker)
                     .thenApplyAsync(
                             joined -> StreamAnswer.answering(
-                                    call,
-                                    cluster.readMemory(),
-                                    format,
-                                    records(worker, limit),
-                                    text -> onSocket(call, links, text)),
+                                            call,
+                                            cluster.readMemory(),
+                                            format,
+                                            records(worker, limit),
+                                            new StreamAnswer.Dialogue(
+                                                    text -> onSocket(call, links, worker, text),
+                                                    () -> worker.isDraining()
+                                                            ? Optional.of(DRAINED)
+                                                            : Optional.empty()))
+                                    .addHeader(RawHeader.create(STREAM_ID, streams.open(worker, delivery.finished()))),
                             elsewhere);
         }
         String self = links.url("share-groups", queue.group(), "topics", queue.topic(), "records");
@@ -121,12 +160,15 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
                         .put("empty_reason", worker.emptiness().label()));
     }
 
-    /** The outcome of a verdict, with its receipt. Other messages get no answer, because clients send them to keep a socket open. */
-    private CompletionStage<Optional<String>> onSocket(Call call, Links links, String text) {
+    /** Takes a verdict, or the wish to drain. Other messages get no answer, because clients send them to keep a socket open. */
+    private CompletionStage<Optional<String>> onSocket(Call call, Links links, Worker worker, String text) {
+        JsonNode entry = Json.parse(ByteString.fromString(text)).orElseGet(Json::object);
         if (!text.contains("receipt")) {
+            if (entry.path("type").asText().equalsIgnoreCase("DRAIN")) {
+                queues.drain(worker);
+            }
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        JsonNode entry = Json.parse(ByteString.fromString(text)).orElseGet(Json::object);
         CompletionStage<ObjectNode> outcome;
         try {
             outcome = send(call, links, List.of(Verdicts.of(entry))).thenApply(outcomes -> outcomes.get(0));
@@ -152,7 +194,7 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
     private Source<List<ConsumerRecord<byte[], byte[]>>, NotUsed> records(Worker worker, long limit) {
         return Source.<Long, List<ConsumerRecord<byte[], byte[]>>>unfoldAsync(
                         limit,
-                        left -> left == 0 || worker.isClosed()
+                        left -> left == 0 || worker.hasStopped()
                                 ? CompletableFuture.completedFuture(Optional.empty())
                                 : queues.lease(worker, (int) Math.min(left, MAX_RECORDS), DEFAULT_WAIT_MS)
                                         .thenApply(records -> Optional.of(Pair.create(left - records.size(), records))))
@@ -177,7 +219,7 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
     }
 
     private CompletionStage<HttpResponse> acknowledgeAll(Call call, Links links, JsonNode body) {
-        List<Said> all = new ArrayList<>();
+        List<ReceiptVerdict> all = new ArrayList<>();
         for (JsonNode entry : Fields.requiredList(body, "acknowledgements")) {
             all.add(Verdicts.of(entry));
         }
@@ -189,7 +231,7 @@ record QueueEndpoints(ClusterAccess cluster, Queues queues, Acknowledgements ack
                         Json.response(200, Resources.list("KafkaReceiptOutcome", listUrl(call, links), outcomes)));
     }
 
-    private CompletionStage<List<ObjectNode>> send(Call call, Links links, List<Said> all) {
+    private CompletionStage<List<ObjectNode>> send(Call call, Links links, List<ReceiptVerdict> all) {
         return acknowledgements.send(
                 call, call.parameter("share_group_id"), listUrl(call, new Links("", links.clusterId())), all);
     }

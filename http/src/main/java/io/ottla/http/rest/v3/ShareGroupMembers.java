@@ -140,7 +140,7 @@ record ShareGroupMembers(ClusterAccess cluster, MemberService members, SchemaFor
                                         id,
                                         ShareMember.class,
                                         member -> member.readBehind(stage.seen(), STREAM_WAIT, stage.left())
-                                                .orElseThrow(QueueErrors::silentStream))
+                                                .orElseThrow(QueueErrors::expiredStream))
                                 .thenCompose(read -> whenThereMayBeMore(stage.seen(), read))
                                 .thenApply(read ->
                                         read.map(holding -> Pair.create(stage.after(holding), holding.records()))))

@@ -5,6 +5,7 @@ import io.ottla.http.rest.kafka.KafkaClients;
 import io.ottla.http.rest.kafka.RecordSender;
 import io.ottla.http.rest.member.MemberService;
 import io.ottla.http.rest.queue.Acknowledgements;
+import io.ottla.http.rest.queue.QueueStreams;
 import io.ottla.http.rest.queue.Queues;
 import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.web.endpoint.Endpoint;
@@ -24,6 +25,7 @@ public final class V3Endpoints {
             MemberService members,
             Queues queues,
             Acknowledgements acknowledgements,
+            QueueStreams queueStreams,
             SchemaFormats schemas) {
         ClusterAccess cluster = new ClusterAccess(kafka);
         TopicEndpoints topics = new TopicEndpoints(cluster);
@@ -42,7 +44,7 @@ public final class V3Endpoints {
                         new ReadEndpoints(cluster, streams, schemas).endpoints(),
                         new GroupMembers(cluster, members, schemas).endpoints(),
                         new ShareGroupMembers(cluster, members, schemas).endpoints(),
-                        new QueueEndpoints(cluster, queues, acknowledgements, schemas).endpoints())
+                        new QueueEndpoints(cluster, queues, acknowledgements, queueStreams, schemas).endpoints())
                 .flatMap(List::stream)
                 .toList();
     }

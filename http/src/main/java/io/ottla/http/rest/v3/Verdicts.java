@@ -1,7 +1,7 @@
 package io.ottla.http.rest.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.ottla.http.rest.queue.Acknowledgements.Said;
+import io.ottla.http.rest.queue.Acknowledgements.ReceiptVerdict;
 import io.ottla.http.rest.queue.Verdict;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.HttpError;
@@ -18,6 +18,7 @@ final class Verdicts {
     static final String LEASE_MS = "lease_ms";
 
     private static final String DELAY_MS = "delay_ms";
+    private static final String BEGUN = "begun";
     private static final String REASON = "reason";
 
     private Verdicts() {}
@@ -26,19 +27,19 @@ final class Verdicts {
     static List<String> takenBy(AcknowledgeType type) {
         return switch (type) {
             case ACCEPT -> List.of();
-            case RELEASE -> List.of(DELAY_MS);
+            case RELEASE -> List.of(DELAY_MS, BEGUN);
             case REJECT -> List.of(REASON);
             case RENEW -> List.of(LEASE_MS);
         };
     }
 
     /** An entry of a list, or a message on a WebSocket. It may repeat the lease's duration, as a leased record has it. */
-    static Said of(JsonNode entry) {
+    static ReceiptVerdict of(JsonNode entry) {
         if (!entry.has("type") && !entry.has("offset") && entry.valueStream().anyMatch(Verdicts::namesAnother)) {
             throw Fields.missing("type");
         }
         AcknowledgeType type = AcknowledgementRequest.type(entry, TYPES);
-        return new Said(
+        return new ReceiptVerdict(
                 Fields.requiredText(entry, "receipt"),
                 verdict(
                         type,
@@ -54,8 +55,8 @@ final class Verdicts {
     }
 
     /** The call for one receipt, with its values in the query or in a JSON body. */
-    static Said of(Call call, AcknowledgeType type, JsonNode body) {
-        return new Said(
+    static ReceiptVerdict of(Call call, AcknowledgeType type, JsonNode body) {
+        return new ReceiptVerdict(
                 call.parameter("receipt"),
                 verdict(
                         type,
@@ -85,7 +86,22 @@ final class Verdicts {
                 ? duration(LEASE_MS, values.apply(LEASE_MS), Verdict.MIN_LEASE_MS)
                 : duration(DELAY_MS, values.apply(DELAY_MS), 0);
         String reason = type == AcknowledgeType.REJECT ? values.apply(REASON).orElse("") : "";
-        return new Verdict(type, durationMs, shortened(reason));
+        boolean begun = isBegun(type, values.apply(BEGUN));
+        if (!begun && durationMs.isPresent()) {
+            throw HttpError.of(400, "A release with begun=false takes no " + DELAY_MS);
+        }
+        return new Verdict(type, durationMs, shortened(reason), begun);
+    }
+
+    /** An entry without a type accepts its job, so {@code begun=false} must not pass unnoticed there. */
+    private static boolean isBegun(AcknowledgeType type, Optional<String> value) {
+        String text = value.orElse("true").strip();
+        if (text.equalsIgnoreCase("false") && type != AcknowledgeType.RELEASE) {
+            throw HttpError.of(400, "Only RELEASE takes begun=false");
+        } else if (type == AcknowledgeType.RELEASE && !text.matches("(?i)true|false")) {
+            throw HttpError.of(400, BEGUN + " must be true or false");
+        }
+        return !text.equalsIgnoreCase("false");
     }
 
     /** A stack trace must not keep a job from being rejected. */

@@ -19,8 +19,8 @@ class AcknowledgementSenderTest {
 
     @Test
     void aLateWorkerDoesNotFailThoseThatShareItsRequest() {
-        AcknowledgementBatch punctual = say(lease(8), AcknowledgeType.ACCEPT);
-        AcknowledgementBatch late = say(lease(7), AcknowledgeType.ACCEPT);
+        AcknowledgementBatch punctual = sendVerdict(lease(8), AcknowledgeType.ACCEPT);
+        AcknowledgementBatch late = sendVerdict(lease(7), AcknowledgeType.ACCEPT);
 
         assertThat(exchange(Errors.INVALID_RECORD_STATE)).containsExactly(7L, 8L);
         assertThat(exchange(Errors.INVALID_RECORD_STATE)).containsExactly(7L);
@@ -34,8 +34,8 @@ class AcknowledgementSenderTest {
     @Test
     void aReceiptThatIsSentTwiceAtOnceCountsOnce() {
         Lease lease = lease(7);
-        AcknowledgementBatch first = say(lease, AcknowledgeType.RELEASE);
-        AcknowledgementBatch second = say(lease, AcknowledgeType.ACCEPT);
+        AcknowledgementBatch first = sendVerdict(lease, AcknowledgeType.RELEASE);
+        AcknowledgementBatch second = sendVerdict(lease, AcknowledgeType.ACCEPT);
 
         assertThat(exchange(Errors.NONE)).containsExactly(7L);
 
@@ -47,12 +47,12 @@ class AcknowledgementSenderTest {
     @Test
     void onlyAConfirmedRenewalProlongsALease() {
         Lease lease = lease(7);
-        say(lease, AcknowledgeType.RENEW);
+        sendVerdict(lease, AcknowledgeType.RENEW);
         exchange(Errors.INVALID_RECORD_STATE);
         assertThat(leases.holder(lease, 99)).isPresent();
         assertThat(leases.holder(lease, 100)).isEmpty();
 
-        AcknowledgementBatch renewal = say(lease, AcknowledgeType.RENEW);
+        AcknowledgementBatch renewal = sendVerdict(lease, AcknowledgeType.RENEW);
         exchange(Errors.NONE);
 
         assertThat(renewal.result()).isCompletedWithValue(1_000);
@@ -66,7 +66,7 @@ class AcknowledgementSenderTest {
         return leases.grant(new Place(0, offset), new MemberContext.Holder(null, null), 100);
     }
 
-    private AcknowledgementBatch say(Lease lease, AcknowledgeType type) {
+    private AcknowledgementBatch sendVerdict(Lease lease, AcknowledgeType type) {
         AcknowledgementBatch acknowledgement = AcknowledgementBatch.of(lease, type);
         acknowledgements.add(acknowledgement);
         return acknowledgement;

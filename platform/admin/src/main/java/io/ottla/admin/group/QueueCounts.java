@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -28,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  * The jobs of a queue, or of one of its partitions, as their leaders count them from level 4.
  *
  * @param waiting how many may be delivered now
+ * @param heldBack how many of those are not delivered, because too many others are delayed or in flight
  * @param oldestAgeMs of the oldest that is waiting, held or delayed; null without one, or while it cannot be read
  */
 public record QueueCounts(
         long waiting,
+        long heldBack,
         long held,
         long delayed,
         long deadLettersWaiting,
@@ -58,6 +61,7 @@ public record QueueCounts(
     public static QueueCounts sum(Collection<QueueCounts> parts) {
         return new QueueCounts(
                 parts.stream().mapToLong(QueueCounts::waiting).sum(),
+                parts.stream().mapToLong(QueueCounts::heldBack).sum(),
                 parts.stream().mapToLong(QueueCounts::held).sum(),
                 parts.stream().mapToLong(QueueCounts::delayed).sum(),
                 parts.stream().mapToLong(QueueCounts::deadLettersWaiting).sum(),
@@ -98,7 +102,7 @@ public record QueueCounts(
                             .setTopics(null)));
             var answer = ask(
                             connections,
-                            connections.open(coordinator.host(), coordinator.port()),
+                            connections.open(new Node(coordinator.nodeId(), coordinator.host(), coordinator.port())),
                             new DescribeShareGroupOffsetsRequest.Builder(request),
                             DescribeShareGroupOffsetsResponse.class)
                     .data()
@@ -125,6 +129,7 @@ public record QueueCounts(
         in.asLongBuffer().get(numbers);
         return new QueueCounts(
                 numbers[0],
+                numbers.length > 9 ? numbers[9] : 0,
                 numbers[1],
                 numbers[2],
                 numbers[3],

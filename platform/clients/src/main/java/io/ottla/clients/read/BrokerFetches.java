@@ -113,7 +113,7 @@ final class BrokerFetches {
     private <T extends AbstractResponse> void send(
             AbstractRequest.Builder<?> request, Class<T> type, Consumer<T> answered) {
         if (connection == null || connection.failure().isPresent()) {
-            connection = connections.open(broker.host(), broker.port());
+            connection = connections.open(broker);
         }
         asking = true;
         askedMs = FetchingReader.nowMs();

@@ -21,7 +21,7 @@ import java.util.Set;
  */
 record Cors(Set<String> origins) {
     private static final String ALLOWED_METHODS = "GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS";
-    private static final String EXPOSED = "Location, Content-Type, WWW-Authenticate";
+    private static final String EXPOSED = "Location, Content-Type, WWW-Authenticate, Ottla-Stream-Id";
     private static final String SECONDS = "600";
     private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
 

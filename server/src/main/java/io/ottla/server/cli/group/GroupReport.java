@@ -138,7 +138,11 @@ record GroupReport(
     private static String words(QueueCounts counts) {
         QueueCounts.Dropped dropped = counts.dropped();
         Long ageMs = counts.oldestAgeMs();
-        return counts.waiting() + " waiting, " + counts.held() + " held, " + counts.delayed() + " delayed"
+        return counts.waiting() + " waiting"
+                + (counts.heldBack() == 0
+                        ? ""
+                        : " (" + counts.heldBack() + " held back, because too many are delayed or in flight)")
+                + ", " + counts.held() + " held, " + counts.delayed() + " delayed"
                 + (ageMs == null ? "" : ", the oldest for " + Words.seconds(ageMs / 1000.0))
                 + "; dropped: " + dropped.rejected() + " rejected, " + dropped.deliveryLimit()
                 + " at the delivery limit, "

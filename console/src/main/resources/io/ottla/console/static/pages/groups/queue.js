@@ -44,8 +44,12 @@ function jobFigures(deliveries) {
   const dropped = Object.entries(CAUSES)
     .map(([cause, words]) => [sum((counts) => counts.dropped[cause]), words])
     .filter(([number]) => number > 0);
+  const heldBack = sum((counts) => counts.held_back);
   return {
-    Waiting: formatCount(sum((counts) => counts.waiting)),
+    Waiting: [
+      formatCount(sum((counts) => counts.waiting)),
+      heldBack > 0 && h('small', null, ` ${formatCount(heldBack)} held back: too many are delayed or in flight`),
+    ],
     Held: formatCount(sum((counts) => counts.held)),
     Delayed: formatCount(sum((counts) => counts.delayed)),
     'Oldest job': formatDuration(all.reduce((most, counts) => Math.max(most, counts.oldest_age_ms ?? 0), 0) || null),

@@ -11,29 +11,29 @@ public final class FetchBackoff {
     private long pauseMs;
     private long dueMs = Long.MIN_VALUE;
     private long emptyAtMs = Long.MIN_VALUE;
-    private boolean flowing;
+    private boolean hasRecords;
     private Optional<String> trouble = Optional.empty();
 
-    /** The leader has given records. */
-    public void gave(long nowMs) {
-        flowing = true;
+    /** Notes that the leader has returned records. */
+    public void hadRecords(long nowMs) {
+        hasRecords = true;
         pauseMs = 0;
         dueMs = nowMs;
     }
 
-    /** The leader had nothing. With {@code pauses}, the next fetch waits here instead of at the leader. */
+    /** Notes that the leader had no records. With {@code pauses}, the member pauses before the next fetch; otherwise that fetch waits at the leader. */
     public void wasEmpty(boolean pauses, long nowMs) {
         emptyAtMs = nowMs;
         trouble = Optional.empty();
-        flowing = false;
+        hasRecords = false;
         pauseMs = pauses ? nextPause(FIRST_PAUSE_MS) : 0;
         dueMs = nowMs + pauseMs;
     }
 
-    /** The leader, or one of its partitions, cannot deliver. */
+    /** Notes that the leader, or one of its partitions, cannot deliver. */
     public void failed(String reason, long nowMs) {
         trouble = Optional.of(reason);
-        flowing = false;
+        hasRecords = false;
         pauseMs = nextPause(FIRST_PAUSE_AFTER_FAILURE_MS);
         dueMs = nowMs + pauseMs;
     }
@@ -48,8 +48,8 @@ public final class FetchBackoff {
     }
 
     /** Whether its last answer had records. */
-    public boolean isFlowing() {
-        return flowing;
+    public boolean hasRecords() {
+        return hasRecords;
     }
 
     /** Whether it was found empty after this time. */
@@ -59,6 +59,6 @@ public final class FetchBackoff {
 
     /** Its last failure, unless it has worked since. */
     public Optional<String> trouble() {
-        return flowing ? Optional.empty() : trouble;
+        return hasRecords ? Optional.empty() : trouble;
     }
 }

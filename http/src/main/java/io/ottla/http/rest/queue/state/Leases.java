@@ -110,7 +110,7 @@ public final class Leases<H> {
         }
     }
 
-    /** Tells of every lease that runs. */
+    /** Visits every running lease. */
     public void forEach(BiConsumer<Place, H> visitor) {
         running.forEach((place, one) -> visitor.accept(place, one.holder()));
     }

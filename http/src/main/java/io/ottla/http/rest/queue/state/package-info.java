@@ -1,4 +1,4 @@
-/** Which records are leased, and when a leader is asked. No I/O and no clocks. */
+/** Which records are leased, and when a leader is openRequests. No I/O and no clocks. */
 @NullMarked
 package io.ottla.http.rest.queue.state;
 
