@@ -37,7 +37,7 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
     private static final int HEARTBEAT_MS = 500;
 
     /** How long a member waits for the second rebalance of a move before it asks for it. */
-    private static final long HANDOVER_MS = 5000;
+    private static final long HANDOVER_MS = 15_000;
 
     private final Instance app;
     private final LocalState state;
