@@ -83,6 +83,8 @@ final class RocksMemory {
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)
                 .setPinTopLevelIndexAndFilter(true)
+                // Every look-up asks the filter of each file of level 0.
+                .setPinL0FilterAndIndexBlocksInCache(true)
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true));
         options.setWriteBufferManager(writeBuffers);
