@@ -1,6 +1,8 @@
 package io.ottla.streams.store;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class HeapSlots implements Slots {
     /** Sorts behind all times, and before the store's counters. */
     private static final long BY_KEY = -128;
+
+    private static final int EXPIRED_AT_ONCE = 10_000;
 
     private final ByteStore store;
 
@@ -39,9 +43,15 @@ final class HeapSlots implements Slots {
 
     @Override
     public void expire(long bound) {
-        if (oldest < bound) {
-            Cursor.drain(queue(store.data, oldest, bound - 1, false)).forEach(entry -> put(entry.key, null));
-            oldest = bound;
+        while (oldest < bound) {
+            List<Slot> expired = new ArrayList<>();
+            try (var entries = queue(store.data, oldest, Long.MAX_VALUE, false)) {
+                while (entries.hasNext() && entries.peekNextKey().time() < bound && expired.size() < EXPIRED_AT_ONCE) {
+                    expired.add(entries.next().key);
+                }
+                oldest = entries.hasNext() ? entries.peekNextKey().time() : Long.MAX_VALUE;
+            }
+            expired.forEach(slot -> put(slot, null));
         }
     }
 
@@ -54,7 +64,9 @@ final class HeapSlots implements Slots {
 
     @Override
     public void put(Slot slot, byte @Nullable [] value) {
-        oldest = Math.min(oldest, slot.time());
+        if (value != null) {
+            oldest = Math.min(oldest, slot.time());
+        }
         byte[] entry = address(slot);
         store.data.put(entry, value);
         store.data.put(ByteBuffer.wrap(entry.clone()).putLong(slot.time()).array(), value);

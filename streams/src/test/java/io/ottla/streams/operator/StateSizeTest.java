@@ -38,6 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
 /** With ten times the state or the history, an operator reads no more for a record and holds no more heap. */
@@ -192,6 +193,26 @@ class StateSizeTest {
             Cost late = after.apply(10_000);
             assertThat(late.bytesRead()).as("bytes allocated for a record").isLessThanOrEqualTo(2 * early.bytesRead());
             assertThat(late.heapBytes() - early.heapBytes()).as("live heap").isLessThan(9_000L * HEAP_BYTES_PER_KEY);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void expiredWindowsLeaveTheHeap(boolean transactional) {
+        int keys = 25_000;
+        Map<String, Object> settings = inMemory(Map.of("enable.transactional.statestores", transactional));
+        try (RunningTask task = RunningTask.start(Operator.TUMBLING.topology(settings), "in", folder, settings)) {
+            LongUnaryOperator heapAfterWindow = number -> {
+                for (int key = 0; key < (number == 1 ? keys : 1); key++) {
+                    task.pipe("in", "key-" + key, "value", START_MS + 2 * number * HOUR.toMillis());
+                    task.sent.clear();
+                }
+                task.task.afterCommit();
+                return StoreCosts.liveHeap();
+            };
+            long before = heapAfterWindow.applyAsLong(0);
+            assertThat(heapAfterWindow.applyAsLong(1) - before).isGreaterThan((long) keys * HEAP_BYTES_PER_KEY);
+            assertThat(heapAfterWindow.applyAsLong(2) - before).isLessThan((long) keys * HEAP_BYTES_PER_KEY);
         }
     }
 
