@@ -36,9 +36,10 @@ public sealed interface Message extends PipeMessage {
     /**
      * The failed runs of a task with this version and epoch. The node keeps them for the next process.
      *
-     * @param writing whether the present run has written a record
+     * @param writing what the present run is writing; null until it has written a record
      */
-    record Runs(Unit unit, long version, long epoch, FailedRuns failed, boolean writing) implements Message {
+    record Runs(Unit unit, long version, long epoch, FailedRuns failed, FailedRuns.@Nullable Writing writing)
+            implements Message {
         /** Whether nobody has edited, moved or restarted the task since. */
         public boolean belongTo(Assignment assignment) {
             return unit.equals(assignment.unit()) && version == assignment.version() && epoch == assignment.epoch();

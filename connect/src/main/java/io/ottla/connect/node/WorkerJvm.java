@@ -136,11 +136,12 @@ final class WorkerJvm {
         return runs.values().stream()
                 .map(heard -> {
                     Message.Runs last = heard.runs();
-                    boolean counts = last.writing()
-                            && suspect().equals(Optional.of(last.unit().connector()));
-                    FailedRuns failed =
-                            counts ? last.failed().and(exitReason(), Threads.nowMs() - heard.atMs()) : last.failed();
-                    return new Message.Runs(last.unit(), last.version(), last.epoch(), failed, false);
+                    FailedRuns failed = Optional.ofNullable(last.writing())
+                            .filter(writing ->
+                                    suspect().equals(Optional.of(last.unit().connector())))
+                            .map(writing -> last.failed().and(exitReason(), writing, Threads.nowMs() - heard.atMs()))
+                            .orElse(last.failed());
+                    return new Message.Runs(last.unit(), last.version(), last.epoch(), failed, null);
                 })
                 .toList();
     }

@@ -168,6 +168,7 @@ public final class SourceLoop {
 
     private void send(List<SourceRecord> records, Delivery delivery) {
         for (SourceRecord source : records) {
+            scope.memory().polled(source);
             try {
                 SourceRecord transformed = transforms.apply(source);
                 ProducerRecord<byte[], byte[]> record = transformed == null ? null : converters.write(transformed);

@@ -2,8 +2,13 @@ package io.ottla.connect.task;
 
 import io.ottla.connect.state.Culprit;
 import io.ottla.connect.state.FailedRuns;
+import io.ottla.connect.state.FailedRuns.Writing;
 import io.ottla.connect.state.RepeatedFailures;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /** What a task keeps from one run to the next: its measurements, and how it has failed. Thread-safe. */
@@ -15,7 +20,8 @@ public final class TaskMemory {
     private FailedRuns runs;
     private @Nullable Culprit culprit;
     private volatile boolean sent;
-    private long firstSentMs;
+    private volatile @Nullable Writing writing;
+    private long writingSinceMs;
     private volatile boolean wrote;
     private long refusedLetterBytes = Long.MAX_VALUE;
 
@@ -29,8 +35,8 @@ public final class TaskMemory {
 
     /** Keeps the failed runs of a source for the next worker process. */
     public interface Listener {
-        /** Called when a run has written its first record, and when it has failed. */
-        void changed(FailedRuns runs, boolean writing);
+        /** Called when a run has written its first record, has entered or left a snapshot, or has failed. */
+        void changed(FailedRuns runs, @Nullable Writing writing);
     }
 
     /** The memory of a task that may fail this often in one way; 0 means without end. */
@@ -65,18 +71,50 @@ public final class TaskMemory {
         }
     }
 
-    /** The run of a source has written a record. */
-    public void sent() {
-        if (!sent) {
-            sentFirst();
+    /** The run of a source has polled a record. Only its own thread calls this. */
+    public void polled(SourceRecord record) {
+        Writing before = writing;
+        boolean inSnapshot = isInSnapshot(record);
+        if (before == null || before.inSnapshot() != inSnapshot) {
+            begin(new Writing(before == null ? start(record) : before.start(), inSnapshot));
         }
     }
 
-    private synchronized void sentFirst() {
+    /** Debezium's connectors mark the offsets of a snapshot in this way. */
+    private static boolean isInSnapshot(SourceRecord record) {
+        Object mark =
+                record.sourceOffset() == null ? null : record.sourceOffset().get("snapshot");
+        return mark != null && !mark.toString().equalsIgnoreCase("false");
+    }
+
+    /** All snapshots begin alike, although each has new offsets. A record without an offset is known by its value. */
+    private static int start(SourceRecord record) {
+        Map<String, ?> offset = record.sourceOffset();
+        if (offset == null || offset.isEmpty()) {
+            return Arrays.deepToString(new Object[] {record.value()}).hashCode();
+        }
+        return isInSnapshot(record) ? 0 : Objects.hash(record.sourcePartition(), offset);
+    }
+
+    private synchronized void begin(Writing next) {
+        writing = next;
+        if (sent) {
+            noteWriting();
+        }
+    }
+
+    /** The run of a source has written a record. */
+    public void sent() {
+        if (!sent) {
+            noteWriting();
+        }
+    }
+
+    private synchronized void noteWriting() {
         wrote = true;
         sent = true;
-        firstSentMs = PluginTimer.nowMs();
-        listener.changed(runs, true);
+        writingSinceMs = PluginTimer.nowMs();
+        listener.changed(runs, writing);
     }
 
     /** A dead letter of this size was too large. */
@@ -102,7 +140,9 @@ public final class TaskMemory {
     /** Ends a run that has failed, with its {@link FailureCause}. A run that wrote nothing shows an outage, and ends the series. */
     public synchronized Failure failed(Optional<String> cause) {
         if (cause.isPresent()) {
-            runs = sent ? runs.and(cause.get(), PluginTimer.nowMs() - firstSentMs) : FailedRuns.NONE;
+            runs = sent && writing != null
+                    ? runs.and(cause.get(), writing, PluginTimer.nowMs() - writingSinceMs)
+                    : FailedRuns.NONE;
         }
         Failure failure = new Failure(
                 Optional.ofNullable(culprit).map(Culprit::text),
@@ -110,8 +150,9 @@ public final class TaskMemory {
         culprit = null;
         wrote = false;
         sent = false;
+        writing = null;
         meter.endRun();
-        listener.changed(runs, false);
+        listener.changed(runs, null);
         return failure;
     }
 }

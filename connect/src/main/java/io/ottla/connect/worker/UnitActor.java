@@ -113,7 +113,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
                 .build();
     }
 
-    private void tellNode(FailedRuns runs, boolean writing) {
+    private void tellNode(FailedRuns runs, FailedRuns.@Nullable Writing writing) {
         environment
                 .node()
                 .accept(new Message.Runs(assignment.unit(), assignment.version(), assignment.epoch(), runs, writing));
@@ -121,7 +121,7 @@ final class UnitActor extends AbstractBehavior<UnitActor.Command> {
 
     /** A task that has ended too many worker processes stays failed in this one. */
     private Behavior<Command> begin() {
-        tellNode(earlierRuns, false);
+        tellNode(earlierRuns, null);
         Optional<String> verdict = memory.verdict();
         if (verdict.isEmpty()) {
             return start(Status.State.UNASSIGNED);

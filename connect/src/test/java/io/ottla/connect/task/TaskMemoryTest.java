@@ -1,16 +1,24 @@
 package io.ottla.connect.task;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.connect.state.FailedRuns;
+import io.ottla.connect.state.FailedRuns.Writing;
 import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +34,7 @@ class TaskMemoryTest {
         for (char run : runs.toCharArray()) {
             assertThat(verdict).isEmpty();
             if (Character.isUpperCase(run)) {
+                memory.polled(record(Map.of("at", 1), "a"));
                 memory.sent();
             }
             verdict = memory.failed(run == 'L' ? Optional.empty() : Optional.of("" + Character.toLowerCase(run)))
@@ -35,12 +44,66 @@ class TaskMemoryTest {
     }
 
     @Test
-    void aLongRunBeginsANewSeriesAndALimitOfZeroEndsNone() {
-        FailedRuns two = FailedRuns.NONE.and("a", 0).and("a", 0);
+    void restartsEndOnlyIfTheRunsBeginAlike() {
+        assertThat(ends(run -> record(Map.of("at", 1), run))).as("one offset").isTrue();
+        assertThat(ends(run -> record(Map.of("at", run), "a")))
+                .as("offsets that go on")
+                .isFalse();
+        assertThat(ends(run -> record(Map.of("lsn", run, "snapshot", "INITIAL"), run)))
+                .as("Debezium 3's snapshot")
+                .isTrue();
+        assertThat(ends(run -> record(Map.of("lsn", run, "snapshot", true), run)))
+                .as("Debezium 2's snapshot")
+                .isTrue();
+        assertThat(ends(run -> record(Map.of("lsn", run, "snapshot", false), "a")))
+                .as("no snapshot")
+                .isFalse();
+        assertThat(ends(run -> record(null, new byte[] {1})))
+                .as("one value without an offset")
+                .isTrue();
+        assertThat(ends(run -> record(Map.of(), run))).as("a queue").isFalse();
+    }
 
-        assertThat(two.and("a", 600_000).count()).isEqualTo(1);
-        assertThat(two.and("a", 599_999).verdict(3)).isPresent();
-        assertThat(two.and("a", 0).verdict(0)).isEmpty();
+    private static boolean ends(IntFunction<SourceRecord> first) {
+        TaskMemory memory = new TaskMemory(3);
+        for (int run = 0; run < 3; run++) {
+            memory.polled(first.apply(run));
+            memory.polled(record(Map.of("later", run), run));
+            memory.sent();
+            var unused = memory.failed(Optional.of("a"));
+        }
+        return memory.verdict().isPresent();
+    }
+
+    private static SourceRecord record(@Nullable Map<String, ?> offset, Object value) {
+        return new SourceRecord(Map.of("table", "orders"), offset, "orders", null, value);
+    }
+
+    @Test
+    void theNodeHearsWhenASnapshotHasEnded() {
+        List<Boolean> heard = new ArrayList<>();
+        TaskMemory memory = new TaskMemory(
+                3,
+                FailedRuns.NONE,
+                (runs, writing) -> heard.add(requireNonNull(writing).inSnapshot()));
+
+        for (boolean inSnapshot : List.of(true, true, false, false)) {
+            memory.polled(record(Map.of("snapshot", inSnapshot), "a"));
+            memory.sent();
+        }
+
+        assertThat(heard).containsExactly(true, false);
+    }
+
+    @Test
+    void aLongRunBeginsANewSeriesUnlessItEndsInASnapshotAndALimitOfZeroEndsNone() {
+        Writing streaming = new Writing(0, false);
+        FailedRuns two = FailedRuns.NONE.and("a", streaming, 0).and("a", streaming, 0);
+
+        assertThat(two.and("a", streaming, 600_000).count()).isEqualTo(1);
+        assertThat(two.and("a", streaming, 599_999).verdict(3)).isPresent();
+        assertThat(two.and("a", new Writing(0, true), 86_400_000).verdict(3)).isPresent();
+        assertThat(two.and("a", streaming, 0).verdict(0)).isEmpty();
     }
 
     @Test

@@ -138,6 +138,20 @@ class ConnectFaultsIT {
     }
 
     @Test
+    void aSourceThatGoesOnAfterEachFailureKeepsRestarting() throws IOException {
+        ScriptedConnector source = connector("limited", false);
+        source.set("snapshot-runtime");
+        api.create("limited", source.config());
+
+        await().untilAsserted(() -> assertThat(source.lines("started")).hasSize(2));
+        for (int starts : List.of(3, 4, 5)) {
+            source.feed(10);
+            await().untilAsserted(() -> assertThat(source.lines("started")).hasSize(starts));
+        }
+        assertThat(source.output()).containsExactlyInAnyOrderElementsOf(source.input());
+    }
+
+    @Test
     void lostConnectionsEndNoRestarts() throws IOException {
         ScriptedConnector source = connector("reset", false);
         source.set("snapshot-connection");
