@@ -31,6 +31,8 @@ public record ConnectorDefinition(
         long secretLifetimeMs,
         OwnerLogin owner,
         PluginEnvironment environment) {
+    private static final String ICEBERG_CLIENTS = "iceberg.kafka.";
+
     /** Resolves and parses a stored configuration, and checks its client overrides. */
     public static ConnectorDefinition of(
             String name, Map<String, String> stored, List<Path> keptFolders, PluginEnvironment environment) {
@@ -100,6 +102,24 @@ public record ConnectorDefinition(
     public Loaded<Connector> newConnector() {
         return environment.plugins().create(plugin, Connector.class);
     }
+    /**
+     * A task's stored settings with the current secrets. Iceberg's sink has clients of its own, whose connection it reads from the file on the
+     * command line of Kafka's worker. Here it gets that connection as settings, unless it names one or must act as its owner.
+     */
+    public Map<String, String> taskConfig(Map<String, String> stored) {
+        Map<String, String> settings = environment.secrets().resolve(stored).data();
+        if (plugin.className().endsWith(".IcebergSinkConnector")
+                && !settings.containsKey(ICEBERG_CLIENTS + "bootstrap.servers")
+                && owner.kafka().isEmpty()) {
+            environment.settings().values().forEach((key, value) -> {
+                if (key.matches(OwnerLogin.CONNECTION)) {
+                    settings.putIfAbsent(ICEBERG_CLIENTS + key, value);
+                }
+            });
+        }
+        return settings;
+    }
+
     /** The settings of a producer. Idempotence keeps the order with several requests in flight. */
     public Map<String, String> producerSettings(String clientId) {
         Map<String, String> settings = client("producer", clientId);

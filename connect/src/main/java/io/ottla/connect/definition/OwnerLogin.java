@@ -19,7 +19,7 @@ public record OwnerLogin(Map<String, String> kafka, Map<String, String> registry
     private static final String KAFKA = OWNER + ".kafka.";
     private static final String REGISTRY = OWNER + ".registry.";
     private static final String BOOTSTRAP = "bootstrap.servers";
-    private static final String CONNECTION = "bootstrap\\.(servers|controllers)|(security|ssl|sasl)\\..*";
+    static final String CONNECTION = "bootstrap\\.(servers|controllers)|(security|ssl|sasl)\\..*";
     private static final String CREDENTIALS =
             "sasl\\.jaas\\.config|sasl\\.oauthbearer\\.(client|assertion).*|ssl\\.key.*";
 

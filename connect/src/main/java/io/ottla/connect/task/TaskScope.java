@@ -96,7 +96,7 @@ public final class TaskScope {
     }
     /** The task's settings with the current secrets. */
     public Map<String, String> taskConfig() {
-        return connector.environment().secrets().resolve(spec.taskConfig()).data();
+        return connector.taskConfig(spec.taskConfig());
     }
     /** A new object of the task's class. */
     public <T> T newTask(Class<T> type) {

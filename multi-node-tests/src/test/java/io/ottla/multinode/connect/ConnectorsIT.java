@@ -345,6 +345,25 @@ class ConnectorsIT {
     }
 
     @Test
+    void icebergsSinkGetsTheWorkersConnection() {
+        JavaClients.createTopic(NODE.bootstrap(), "iceberg", 1, Map.of());
+        api.create(
+                "iceberg",
+                Map.of(
+                        "connector.class", "org.apache.iceberg.connect.IcebergSinkConnector",
+                        "topics", "iceberg",
+                        "iceberg.tables", "db.orders",
+                        "iceberg.catalog.catalog-impl", "org.apache.iceberg.inmemory.InMemoryCatalog"));
+
+        try (Admin admin = JavaClients.admin(NODE.bootstrap())) {
+            await().untilAsserted(
+                            () -> assertThat(JavaClients.get(admin.listGroups().all()))
+                                    .as("%s", api.status("iceberg"))
+                                    .anyMatch(group -> group.groupId().equals("connect-iceberg-coord")));
+        }
+    }
+
+    @Test
     void resumesFromItsOffsetsAfterANodeRestart() throws IOException {
         FileCopy copy = running("resumed");
         api.create("resumed-sink", copy.sink());
