@@ -22,8 +22,11 @@ import org.slf4j.LoggerFactory;
 class StreamsSimulation {
     private static final int USUALLY = 400 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
 
-    /** A static member restarts in the middle of a move; the deletion of a session expires in the producer. */
-    private static final long[] RARE_CASES = {68, 5672};
+    /**
+     * A static member restarts in the middle of a move; the deletion of a session expires in the producer; a static
+     * member restarts in the middle of a rebalance.
+     */
+    private static final long[] RARE_CASES = {68, 5672, 12996};
 
     @Test
     void stateAndCapacityOutlastFaultsAndDeployments(@TempDir Path folder) throws IOException {

@@ -81,11 +81,23 @@ final class ClassicProtocol implements MemberProtocol, ConsumerRebalanceListener
             member.consumer().enforceRebalance();
         } else if (answer != null && app.time().milliseconds() >= answer.followUpMs()) {
             member.consumer().enforceRebalance("the task assignor asked for another rebalance");
-        } else if (answer != null && !answer.settled() && member.sinceAssignmentMs() > HANDOVER_MS) {
-            // A static member that restarts before it has given its tasks up has nothing to give up, and does not
-            // rejoin.
-            member.consumer().enforceRebalance("tasks still wait for their old owners");
+        } else if (answer != null && member.sinceAssignmentMs() > HANDOVER_MS && tasksWait(answer)) {
+            member.consumer().enforceRebalance("tasks still wait for other members");
         }
+    }
+
+    /**
+     * A static member restarts without a rebalance. It then has nothing to give up, and does not rejoin for the second step of a move.
+     * And if the leader took its threads for those of two processes, one may keep a standby of a task that another must run.
+     */
+    private boolean tasksWait(Answer answer) {
+        Set<TaskId> active = member.tasks().activeIds();
+        return !answer.settled()
+                || (active.size() < answer.share().active().size()
+                        && state.tasks().stream()
+                                .anyMatch(task -> task.phase() == LocalTask.Phase.STANDBY
+                                        && answer.share().active().contains(task.id())
+                                        && !active.contains(task.id())));
     }
 
     private static String hash(String text) {
