@@ -129,7 +129,9 @@ final class WaitingFetches {
         return nowMs - movedAtMs < FULL_FOR_MS
                 ? Optional.empty()
                 : Optional.of(new Stall(
-                        "new records wait behind its limit of records in flight: " + tally.held() + " are held and "
+                        "new records wait behind its limit of "
+                                + (tally.isFullOfDelays() ? "delayed records: " : "records in flight: ") + tally.held()
+                                + " are held and "
                                 + tally.delayed() + " delayed, and the oldest has offset " + tally.startOffset()
                                 + holder.get().map(" and is held by "::concat).orElse(""),
                         movedAtMs));

@@ -28,6 +28,17 @@ class WaitingFetchesTest {
         assertThat(fetches.atLimit(tally(1), HOLDER, false, 3 * MINUTE_MS)).isEmpty();
     }
 
+    @Test
+    void aPartitionThatIsFullOfDelaysNamesThatLimit() {
+        DeliveryTally full = new DeliveryTally(7, 10_007, 0, 0, 0, 10_000, 0, 1);
+        assertThat(fetches.atLimit(full, Optional::empty, true, 0)).isEmpty();
+
+        assertThat(fetches.atLimit(full, Optional::empty, true, MINUTE_MS)
+                        .orElseThrow()
+                        .toString())
+                .contains("new records wait behind its limit of delayed records: 0 are held and 10000 delayed");
+    }
+
     private static DeliveryTally tally(long complete) {
         return new DeliveryTally(7, 107 + complete, complete, 90, 0, 10, 0, 3);
     }

@@ -20,6 +20,11 @@ public record DeliveryTally(
         long delayed,
         long awaitingDeadLetter,
         int runs) {
+    /** Whether so many records are delayed that no new one is delivered. */
+    public boolean isFullOfDelays() {
+        return delayed >= DeliveryRules.MAX_DELAYED;
+    }
+
     /** How many new records may be delivered; 0 or less for none. */
     long room(DeliveryRules rules) {
         long inFlight = endOffset - startOffset;

@@ -15,8 +15,10 @@ final class Leases {
     /** With the other bounds, it keeps a state within one batch of its topic. */
     private static final int MAX_WAITING_REASON_CHARS = 100_000;
 
-    /** A share partition without workers stays so long after a lease has expired, so that it can refuse a late verdict. */
-    private static final long EXPIRY_KEPT_MS = 3_600_000;
+    /** A share partition without workers stays so long after a lease has expired or was given back, so that it still knows of that. */
+    private static final long KEPT_MS = 3_600_000;
+
+    private static final int MAX_UNBEGUN_DELAY_MS = 900_000;
 
     private long neededUntilMs = Long.MAX_VALUE;
 
@@ -25,6 +27,9 @@ final class Leases {
 
     /** The offsets of the last leases that have expired. Verdicts do not push them out, so a busy queue remembers them as long as a quiet one. */
     private final Map<Long, Long> expired = new LinkedHashMap<>();
+
+    /** By offset, the delays of the last jobs that workers have given back. */
+    private final Map<Long, Integer> unbegunDelays = new LinkedHashMap<>();
 
     /** The highest offset of an expired lease that is forgotten. */
     private long forgottenUpTo = -1;
@@ -35,7 +40,19 @@ final class Leases {
         if (expired.size() > REMEMBERED) {
             forgottenUpTo = Math.max(forgottenUpTo, removeOldest(expired));
         }
-        neededUntilMs = nowMs + EXPIRY_KEPT_MS;
+        neededUntilMs = nowMs + KEPT_MS;
+    }
+
+    /** Due jobs go before new ones. So the delay doubles each time that a job is given back, until its worker gets to those behind it. */
+    private int nextUnbegunDelayMs(LeaseCall call, long nowMs) {
+        Integer lastMs = unbegunDelays.remove(call.offset());
+        int delayMs = lastMs == null ? call.durationMs() : (int) Math.min(2L * lastMs, MAX_UNBEGUN_DELAY_MS);
+        unbegunDelays.put(call.offset(), delayMs);
+        if (unbegunDelays.size() > REMEMBERED) {
+            removeOldest(unbegunDelays);
+        }
+        neededUntilMs = nowMs + KEPT_MS;
+        return delayMs;
     }
 
     /** Until when it must not be forgotten, steady clock; {@link Long#MAX_VALUE} if it may be. */
@@ -119,7 +136,8 @@ final class Leases {
                 case RENEW ->
                     rules.mayRenew() ? holdFor(call, durationMs(call)) : LeaseAnswer.of(Status.RENEWAL_FORBIDDEN);
                 case ACCEPT -> end(call, held.ended(DeliveryState.ACKNOWLEDGED));
-                case UNUSED -> end(call, held.unused().until(call.durationMs() > 0 ? nowMs + call.durationMs() : 0));
+                case UNUSED ->
+                    end(call, held.unused().until(call.durationMs() > 0 ? nowMs + nextUnbegunDelayMs(call, nowMs) : 0));
                 case RELEASE -> release(call, held);
                 case REJECT -> reject(call, held);
             };

@@ -275,19 +275,39 @@ class LeasesTest {
                 .containsExactly(fetched.split(" "));
     }
 
-    @Test
-    void aJobThatIsGivenBackWithoutEndKeepsItsDeliveriesAndLetsOthersPass() {
-        for (int round = 1; round <= 20; round++) {
-            Lease unwanted = lease(HOUR_MS);
-            assertThat(unwanted.offset()).isZero();
-            say(unwanted, Kind.UNUSED, 1_000, "");
-            Lease other = lease(HOUR_MS);
-            assertThat(other.offset()).isEqualTo(round);
-            say(other, Kind.ACCEPT);
-            queue.pass(1_000);
+    @ParameterizedTest
+    @CsvSource({"1, 0", "1, 1100", "1, 60000", "20, 1000", "300, 10"})
+    void jobsThatAreGivenBackWithoutEndKeepTheirDeliveriesAndLetOthersPass(int unwanted, int pauseMs) {
+        int finished = 0;
+        for (int round = 0; finished < 100; round++) {
+            assertThat(round).as("leases for %d finished jobs", finished).isLessThan(120 + 10 * unwanted);
+            Lease job = lease(HOUR_MS);
+            if (job.offset() < unwanted) {
+                say(job, Kind.UNUSED, 1_000, "");
+
+            } else {
+                say(job, Kind.ACCEPT);
+                finished++;
+            }
+            queue.pass(pauseMs);
         }
 
+        assertThat(queue.partition.isSettled())
+                .as("it may be forgotten between two calls")
+                .isFalse();
+        queue.pass(15 * 60_000);
         assertThat(queue.fetch(PROXY)).containsExactly("0-0/1");
+    }
+
+    @Test
+    void aWorkerThatGivesEveryJobBackDoesNotFillItsPartitionWithDelays() {
+        queue.logEnd = 100_000;
+        for (int round = 0; round < 40_000; round++) {
+            say(lease(HOUR_MS), Kind.UNUSED, 1_000, "");
+            queue.pass(2);
+        }
+
+        assertThat(queue.tally().delayed()).isLessThan(DeliveryRules.MAX_DELAYED / 2);
     }
 
     @ParameterizedTest

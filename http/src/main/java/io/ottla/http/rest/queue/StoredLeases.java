@@ -33,7 +33,7 @@ final class StoredLeases {
     /** A lease whose leader does not answer is forgotten so long after its end. */
     private static final long FORGOTTEN_AFTER_MS = 60_000;
 
-    /** A job that a worker gives back waits this long, so that a worker which always gives it back still gets the jobs behind it. */
+    /** A job that a worker gives back waits this long at first, so that a worker which always gives it back still gets the jobs behind it. */
     private static final int UNBEGUN_DELAY_MS = 1_000;
 
     private final MemberContext member;
