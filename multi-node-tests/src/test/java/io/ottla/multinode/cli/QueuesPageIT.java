@@ -3,6 +3,7 @@ package io.ottla.multinode.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.JavaClients;
@@ -10,11 +11,14 @@ import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.Requirement;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -126,6 +130,43 @@ class QueuesPageIT {
         String left = ClientProcess.command("curl", "-s", group + "/topics/" + name + "/records?max_records=10")
                 .output();
         assertThat(left).containsOnlyOnce("\"receipt\"").contains("\"data\":\"late\"},\"delivery_count\":1,");
+    }
+
+    /** A node is killed in the middle of its first response. Its successor refuses the login. */
+    @ParameterizedTest
+    @ValueSource(strings = {"python", "js"})
+    void theCompleteWorkerLogsInAndOutlastsABrokenResponse(String language, @TempDir Path folder) throws Exception {
+        boolean python = language.equals("python");
+        String program = python ? "python3" : "node";
+        Requirement.program(program);
+        Path file = Files.writeString(
+                folder.resolve(python ? "worker.py" : "worker.mjs"),
+                blocks(Files.readString(Build.source("docs/queues.md")), language)
+                        .get(0));
+        List<String> logins = new CopyOnWriteArrayList<>();
+        HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        node.createContext("/", call -> {
+            logins.add(call.getRequestHeaders().getFirst("Authorization"));
+            byte[] body = "{\"message\":\"wrong password\"}".getBytes(StandardCharsets.UTF_8);
+            boolean broken = logins.size() == 1;
+            call.sendResponseHeaders(broken ? 200 : 401, body.length);
+            call.getResponseBody().write(body, 0, broken ? 5 : body.length);
+            call.getResponseBody().flush();
+            call.getResponseBody().close();
+        });
+        node.start();
+        try {
+            ClientProcess.Result result = ClientProcess.command(program, file.toString())
+                    .environment("G", "http://127.0.0.1:" + node.getAddress().getPort())
+                    .environment("AUTH", "Bearer token")
+                    .run();
+
+            assertThat(logins).as(result.story()).containsExactly("Bearer token", "Bearer token");
+            assertThat(result.exitCode()).isOne();
+            assertThat(result.out() + result.err()).contains("wrong password");
+        } finally {
+            node.stop(0);
+        }
     }
 
     private static void send(String topic, String job) {
