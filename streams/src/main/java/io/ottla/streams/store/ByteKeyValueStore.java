@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
@@ -39,7 +40,7 @@ class ByteKeyValueStore extends ByteStore implements KeyValueStore<Bytes, byte[]
 
     /** Does not evict: the changelog holds the evictions, which also depended on reads. */
     @Override
-    void restore(byte[] key, byte @Nullable [] value, long timestamp) {
+    void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
         data.put(key, value);
     }
 

@@ -2,6 +2,7 @@ package io.ottla.streams.store;
 
 import io.ottla.streams.store.Slots.Slot;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -35,7 +36,7 @@ class ByteSessionStore extends ExpiringStore implements SessionStore<Bytes, byte
     }
 
     @Override
-    void restore(byte[] key, byte @Nullable [] value, long timestamp) {
+    void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
         Slot slot = ChangelogKeys.session(key);
         write(slot.key(), slot.time(), slot.second(), value);
     }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -45,7 +46,7 @@ abstract class ByteStore implements StateStore, ByteLayer {
 
     abstract StoreLayout.Kind kind();
 
-    abstract void restore(byte[] key, byte @Nullable [] value, long timestamp);
+    abstract void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers);
 
     /** The format of files from versions that did not record it, given the format that is wanted now. */
     @Nullable
@@ -173,7 +174,7 @@ abstract class ByteStore implements StateStore, ByteLayer {
         context.register(root, (RecordRestoreCallback) (key, value, timestamp, headers) -> {
             restoring = true;
             try {
-                restore(key, value, timestamp);
+                restore(key, value, timestamp, headers);
             } finally {
                 restoring = false;
             }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.state.KeyValueIterator;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * version is written after it or directly before it. Kafka's store behaves this way, and join results depend on it.
  */
 final class ByteVersionedStore extends ByteKeyValueStore implements VersionedBytesStore {
+
+    /** The header of a changelog record whose write the store has taken. Kafka's library and releases up to 0.3.0 log the others too. */
+    static final String KEPT = "ottla.kept";
 
     private static final int PUTS_PER_SWEEP = 1024;
 
@@ -58,10 +62,15 @@ final class ByteVersionedStore extends ByteKeyValueStore implements VersionedByt
         return StoreLayout.Kind.VERSIONED;
     }
 
-    /** No record is too old. Compaction may have left only this one of its key, or the writer's stream time may have started anew. */
+    /**
+     * A record that is marked as {@link #KEPT} is never too old, because its writer's stream time may have started anew. Any other may be
+     * a refused write. That changes no row, but compaction may have left only this record of its key.
+     */
     @Override
-    void restore(byte[] key, byte @Nullable [] value, long timestamp) {
-        write(Bytes.wrap(key), value, timestamp);
+    void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
+        if (!expired(timestamp) || headers.lastHeader(KEPT) != null || newestTime(Bytes.wrap(key)) < 0) {
+            write(Bytes.wrap(key), value, timestamp);
+        }
     }
 
     /** A write that is replayed onto later ones can have another effect than at first. */

@@ -3,6 +3,7 @@ package io.ottla.streams.store;
 import io.ottla.streams.store.Slots.Slot;
 import java.util.OptionalInt;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.kstream.Windowed;
@@ -70,7 +71,7 @@ class ByteWindowStore extends ExpiringStore implements WindowStore<Bytes, byte[]
     }
 
     @Override
-    void restore(byte[] key, byte @Nullable [] value, long timestamp) {
+    void restore(byte[] key, byte @Nullable [] value, long timestamp, Headers headers) {
         Slot slot = ChangelogKeys.window(key);
         sequence = Math.max(sequence, (int) slot.second());
         write(slot.key(), slot.time(), slot.second(), value);

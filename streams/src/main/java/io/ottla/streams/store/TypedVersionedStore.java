@@ -68,7 +68,7 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
      * again behind an older one.
      */
     private void logVersion(Bytes key, byte @Nullable [] value, long timestamp, boolean mayBeOlder) {
-        log(key.get(), value, timestamp, null);
+        log(key.get(), value, timestamp, kept());
         if (!mayBeOlder) {
             return;
         }
@@ -77,9 +77,13 @@ final class TypedVersionedStore<K, V> extends TypedStore<VersionedBytesStore, K>
                 ? ValueFormat.TIMESTAMPED.timestamp(newest)
                 : inner instanceof ByteVersionedStore builtIn ? builtIn.newestTime(key) : timestamp;
         if (newestMs > timestamp) {
-            Headers again = new RecordHeaders().add(AGAIN, new byte[0]);
+            Headers again = kept().add(AGAIN, new byte[0]);
             log(key.get(), newest == null ? null : ValueFormat.TIMESTAMPED.value(newest), newestMs, again);
         }
+    }
+
+    private static Headers kept() {
+        return new RecordHeaders().add(ByteVersionedStore.KEPT, new byte[0]);
     }
 
     @Override

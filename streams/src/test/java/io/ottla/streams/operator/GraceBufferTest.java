@@ -29,6 +29,8 @@ import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
 class GraceBufferTest {
+    private static final int KEYS = 50;
+
     @TempDir
     Path folder;
 
@@ -109,6 +111,63 @@ class GraceBufferTest {
             task.pipe("in", "k", "v", later);
             assertThat(task.output()).containsExactly("k=v+old");
         }
+    }
+
+    /** Kafka's library and earlier releases log what they refuse, and an input that serves as the changelog has it too. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void aRestoreDoesNotChangeARowByAWriteThatWasRefused(int seed) {
+        Random random = new Random(seed);
+        long hour = Duration.ofHours(1).toMillis();
+        List<ProducerRecord<byte[], byte[]>> input = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            byte[] key = Utils.utf8("k" + (i < KEYS ? i : random.nextInt(KEYS)));
+            long time = i < KEYS ? 0 : Math.max(0, i - random.nextInt(2) * random.nextInt(60)) * hour;
+            byte[] value = i >= KEYS && random.nextInt(4) == 0 ? null : Utils.utf8("v" + i);
+            input.add(new ProducerRecord<>("table", 0, time, key, value));
+        }
+        List<String> live;
+        try (var task = join(0)) {
+            input.forEach(task::pipe);
+            live = rows(task);
+        }
+        folder = folder.resolve("elsewhere");
+        try (var task = join(0)) {
+            task.restore("t", input);
+            assertThat(rows(task)).isEqualTo(live);
+        }
+    }
+
+    @Test
+    void aRestoreKeepsTheWritesThatARestartHasAllowed() {
+        List<ProducerRecord<byte[], byte[]>> changelog = new ArrayList<>();
+        try (var task = join(0)) {
+            task.pipe("table", "k0", "old", 10);
+            task.pipe("table", "k1", "old", 10);
+            task.pipe("table", "k2", "far ahead", Duration.ofDays(2).toMillis());
+            task.commit();
+            changelog.addAll(task.sentTo("-t-changelog"));
+        }
+        List<String> live;
+        try (var task = join(0)) {
+            task.pipe("table", "k0", "new", 20);
+            task.pipe("table", "k1", null, 20);
+            changelog.addAll(task.sentTo("-t-changelog"));
+            live = rows(task);
+        }
+        folder = folder.resolve("elsewhere");
+        try (var task = join(0)) {
+            task.restore("t", changelog);
+            assertThat(rows(task)).isEqualTo(live).startsWith("new", "none");
+        }
+    }
+
+    private static List<String> rows(RunningTask task) {
+        VersionedKeyValueStore<String, String> store = task.store("t");
+        return IntStream.range(0, KEYS)
+                .mapToObj(key -> store.get("k" + key))
+                .map(row -> row == null ? "none" : row.value())
+                .toList();
     }
 
     /** Far more bytes wait than the heap holds of them, and some records are larger than that. */

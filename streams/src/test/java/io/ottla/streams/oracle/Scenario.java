@@ -119,7 +119,7 @@ public final class Scenario {
 
     /**
      * Kafka leaves the timestamps in the changelog of a join buffer to the producer. In that of a suppression buffer it has further
-     * headers for earlier values, which Ottla lacks.
+     * headers for earlier values, which Ottla lacks. Only Ottla marks the records of a versioned store.
      */
     private static String describe(String topic, TestRecord<String, String> record) {
         return topic + " " + record.key() + " " + record.value()
@@ -127,6 +127,7 @@ public final class Scenario {
                 + Arrays.stream(record.headers().toArray())
                         .filter(header ->
                                 !(topic.endsWith("-changelog") && header.key().startsWith("vh.")))
+                        .filter(header -> !header.key().equals("ottla.kept"))
                         .map(header -> header.key() + Arrays.toString(header.value()))
                         .toList();
     }
