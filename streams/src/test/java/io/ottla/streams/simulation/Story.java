@@ -3,6 +3,7 @@ package io.ottla.streams.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.streams.runtime.restore.LocalTask;
+import io.ottla.streams.runtime.thread.Supervisor;
 import io.ottla.streams.simulation.SimulatedApplication.Version;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.errors.TopologyException;
 
 /** What happens to an application in one seed, and the invariants that must hold through it. */
@@ -166,6 +168,28 @@ final class Story implements AutoCloseable {
         }
         cluster.run(random.nextInt(12));
         replace(machine, version, false);
+    }
+
+    /** One of two instances returns with a version that must not run, and its handler replaces each thread that is refused. */
+    void retryBadVersion() {
+        SimulatedProcess healthy = deployment.machines.get(deployment.add(version));
+        String machine = deployment.add(version);
+        drain();
+        replace(machine, Version.RENAMED_STORE, false);
+        Supervisor canary = deployment.machines.get(machine).engine;
+        canary.onFailure(error -> StreamThreadExceptionResponse.REPLACE_THREAD);
+        cluster.runUntil("the version is refused", () -> canary.restarts() > 0);
+
+        int undisturbed = 0;
+        for (int round = 0; round < 100; round++) {
+            cluster.run(1);
+            if (cluster.group.isSettled() && healthy.runningTasks().size() == deployment.partitions) {
+                undisturbed++;
+            }
+        }
+        assertThat(undisturbed).as("rounds of 100 in which all tasks run").isGreaterThan(50);
+        int before = canary.restarts();
+        cluster.runUntil("the version is tried again", () -> canary.restarts() > before);
     }
 
     /** Ends the input, and waits until all of it is committed. */

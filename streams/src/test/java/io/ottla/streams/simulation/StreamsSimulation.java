@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -45,6 +47,14 @@ class StreamsSimulation {
             }
         } finally {
             log.setLevel(before);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3})
+    void aRefusedVersionThatReplacesItsThreadsLeavesTheTasksToTheOthers(long seed, @TempDir Path folder) {
+        try (Story story = new Story(seed, folder)) {
+            story.retryBadVersion();
         }
     }
 

@@ -60,6 +60,7 @@ final class StreamThread extends Worker {
     /** How long a stop waits for a rebalance in progress, which refuses commits. */
     private static final long LAST_COMMIT_MS = 10_000;
 
+    private static final long REFUSED_POLL_MS = 50;
     private static final long INPUT_CHECK_MS = 5000;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -206,6 +207,7 @@ final class StreamThread extends Worker {
             // A restart would be refused again. A static member that stayed would keep its tasks, or lead the group.
             closing = CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP);
             refused = true;
+            supervisor.refused();
         }
         stopping = true;
         supervisor.failed(error, true, group::announceShutdown);
@@ -232,6 +234,10 @@ final class StreamThread extends Worker {
 
     private boolean enterGroup() {
         enter(Phase.STARTING);
+        if (!supervisor.mayJoin()) {
+            app.time().sleep(REFUSED_POLL_MS);
+            return false;
+        }
         output.connect();
         supervisor.earlierRuns().findLayout();
         group.subscribe();

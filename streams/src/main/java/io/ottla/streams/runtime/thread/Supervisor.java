@@ -3,6 +3,7 @@ package io.ottla.streams.runtime.thread;
 import io.ottla.streams.runtime.ClientsVersion;
 import io.ottla.streams.runtime.IgnoredSettings;
 import io.ottla.streams.runtime.Instance;
+import io.ottla.streams.runtime.Interval;
 import io.ottla.streams.runtime.Scheduler;
 import io.ottla.streams.runtime.Settings;
 import io.ottla.streams.runtime.Worker;
@@ -43,6 +44,9 @@ import org.slf4j.LoggerFactory;
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
+    /** How long the threads of an instance stay out of the group after its version was refused. */
+    private static final long REFUSED_PAUSE_MS = 30_000;
+
     private final Instance app;
     private final LocalState localState;
     private final EarlierRuns earlierRuns;
@@ -53,6 +57,7 @@ public final class Supervisor {
     private @Nullable GlobalThread global;
     private volatile String lastError = "";
     private volatile boolean globalStateDamaged;
+    private @Nullable Interval pause;
     private volatile StreamsUncaughtExceptionHandler handler =
             error -> StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
@@ -275,6 +280,18 @@ public final class Supervisor {
     void restarted(Throwable error) {
         remember(error);
         restarts.incrementAndGet();
+    }
+
+    /** A handler may replace the refused threads. Each new one would take tasks from the other instances, and fail. */
+    synchronized void refused() {
+        pause = new Interval(app.time(), REFUSED_PAUSE_MS);
+    }
+
+    synchronized boolean mayJoin() {
+        if (pause != null && pause.due()) {
+            pause = null;
+        }
+        return pause == null;
     }
 
     void globalStateDamaged() {
