@@ -108,7 +108,10 @@ public final class RestProxy implements RouteSource, AutoCloseable {
         MemberService service = members();
         Queues leasing = queues();
         Acknowledgements acknowledgements = new Acknowledgements(leasing, kafka.settings(), system);
+        QueueStreams streams = new QueueStreams(leasing, kafka.settings(), system);
         ProduceThrottle throttle = new ProduceThrottle(kafka.settings().produceLimits(), System::nanoTime);
+        // A table is made for each user and address, and again at any time. Whatever outlasts a call must be made
+        // above.
         BiFunction<KafkaClients, Rights, List<Endpoint>> table = (acting, rights) -> {
             RecordSender sending = new RecordSender(sender, acting, rights.principal());
             SchemaFormats formats = schemas.limitedTo(rights);
@@ -120,7 +123,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
                     service,
                     leasing,
                     acknowledgements,
-                    new QueueStreams(leasing, kafka.settings(), system),
+                    streams,
                     formats));
             all.addAll(V2Endpoints.of(acting, sending, service, formats));
             return all;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -22,6 +23,8 @@ import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,6 +166,40 @@ class HttpRightsTest extends SecuredHttpNodes {
 
         assertThat(expect(400, "admin", accept, "")).contains("did not give it to User:admin");
         expect(200, "alice", accept, "");
+    }
+
+    /** A call that another node passes on has another address too. */
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs a second loopback address")
+    void aStreamIsDrainedByItsUserFromAnyAddress() throws Exception {
+        String group = v3 + "/share-groups/a-drained";
+        String records = group + "/topics/a-drained/records";
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-drained','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        eventually(1, "alice", "GET " + records + "?timeout_ms=0", "");
+        HttpResponse<Stream<String>> stream = client.send(
+                request(1, records)
+                        .headers("Authorization", basic("alice:secret"), "Accept", "text/event-stream")
+                        .build(),
+                HttpResponse.BodyHandlers.ofLines());
+        String drain = group + "/streams/"
+                + stream.headers().firstValue("Ottla-Stream-Id").orElseThrow() + "/drain";
+        expect(404, "admin", "POST " + drain, "");
+
+        URI node = URI.create(cluster.httpUrl(1));
+        try (Socket tls = client.sslContext()
+                .getSocketFactory()
+                .createSocket(node.getHost(), node.getPort(), InetAddress.getByName("127.0.0.2"), 0)) {
+            tls.setSoTimeout((int) LIMIT.toMillis());
+            tls.getOutputStream()
+                    .write("POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: %s\r\nContent-Length: 0\r\n\r\n"
+                            .formatted(drain, node.getAuthority(), basic("alice:secret"))
+                            .getBytes(UTF_8));
+            assertThat(new String(tls.getInputStream().readNBytes(12), UTF_8)).isEqualTo("HTTP/1.1 200");
+        }
+
+        assertThat(CompletableFuture.supplyAsync(() -> stream.body().toList()).get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+                .noneMatch(line -> line.contains("error"));
     }
 
     @Test
