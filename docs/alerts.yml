@@ -192,6 +192,12 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: 'A loss of the cluster would cost records of the last {{ $value }} s on {{ $labels.instance }}; ottla tier status says why'}
+      - alert: OttlaBackupLag
+        # Six times the default of ottla.backup.interval.ms.
+        expr: ottla_backup_lag_seconds{job="ottla"} > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: 'The backup lacks records of the last {{ $value }} s on {{ $labels.instance }}; ottla tier status says why'}
       - alert: OttlaTierNeedsRepair
         expr: ottla_tier_blocked_partitions{job="ottla",reason=~"ahead|damaged"} > 0
         for: 2m

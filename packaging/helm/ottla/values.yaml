@@ -18,6 +18,13 @@ settings: {}
 # Acknowledges a record only when the disks have it, so that no power failure takes it (docs/durability.md).
 durable: false
 
+# Keeps the whole cluster in a store (docs/backup.md). The other ottla.tier and ottla.backup settings go into "settings".
+backup:
+  # Such as s3://bucket/prefix. Empty: no backup.
+  url: ""
+  # A Secret with the key "key", which encrypts users and passwords. Keep a copy outside Kubernetes.
+  keySecret: ""
+
 storage:
   # To raise it, follow "Grow the volumes" in docs/kubernetes.md.
   size: 10Gi

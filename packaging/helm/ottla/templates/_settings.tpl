@@ -72,6 +72,14 @@
     {{- $_ := set $all "listener.name.external.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
   {{- end }}
 {{- end }}
+{{- with .Values.backup.url }}
+  {{- $_ := set $all "ottla.backup.enable" "true" }}
+  {{- $_ := set $all "remote.log.storage.system.enable" "true" }}
+  {{- $_ := set $all "ottla.tier.url" . }}
+{{- end }}
+{{- with .Values.backup.keySecret }}
+  {{- $_ := set $all "ottla.backup.key" (printf "${dir:/etc/ottla/secrets/%s:key}" .) }}
+{{- end }}
 {{- range include "ottla.secrets" . | fromJsonArray }}
   {{- $_ := set $all "config.providers.dir.class" "org.apache.kafka.common.config.provider.DirectoryConfigProvider" }}
   {{- include "ottla.addTo" (list $all "config.providers.dir.param.allowed.paths" "," (print "/etc/ottla/secrets/" .)) }}

@@ -152,7 +152,7 @@ final class LogState {
 
     /** Sets the range that tiered storage holds; null if the log is not tiered. */
     void setTier(@Nullable TieredRange range) {
-        tier = range == null ? null : new TieredView.Link(range, config, context.disk(), replay);
+        tier = range == null ? null : new TieredView.Link(range, config, replay);
         advanceStart(range == null ? startOffset : Math.min(range.start(), highWatermark));
     }
 

@@ -270,6 +270,25 @@ public final class LogView {
         return epochs.starts();
     }
 
+    /** The leader epochs of the records in {@code [from, to)}. */
+    public List<EpochStart> epochStarts(long from, long to) {
+        return epochs.truncateFromEnd(to).truncateFromStart(from).starts();
+    }
+
+    /**
+     * Opens the segment that holds this offset, from the offset's batch to the last stable offset. Waits for the disk.
+     *
+     * @return empty if the log has lost that segment or was truncated
+     */
+    public Optional<SegmentExport> exportStable(long offset) throws IOException {
+        return SegmentExport.open(this, offset, lastStableOffset, null);
+    }
+
+    /** The first offset of the active segment. No compaction has touched the records from there on. */
+    public long activeBaseOffset() {
+        return active.baseOffset();
+    }
+
     /** The newest leader epoch known. */
     public OptionalInt latestEpoch() {
         return epochs.latest();

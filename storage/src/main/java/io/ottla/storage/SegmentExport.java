@@ -1,7 +1,6 @@
 package io.ottla.storage;
 
 import io.ottla.storage.batch.BatchHeader;
-import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.FileHandle;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.StorageException;
@@ -15,9 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A sealed segment on its way to tiered storage. It has its own channel, because an interrupt closes a channel for all its users.
+ * A segment, or a part of it, on its way to the store. It has its own channel, because an interrupt closes a channel for all its users.
  * Streams may be read on several threads.
  */
 public final class SegmentExport implements AutoCloseable {
@@ -25,24 +25,30 @@ public final class SegmentExport implements AutoCloseable {
     private final SegmentView segment;
     private final long from;
     private final long nextOffset;
+    private final boolean endsEarly;
     private final FileChannel channel;
-    private final ProducerReplay replay;
+    private final @Nullable ProducerReplay replay;
 
-    private SegmentExport(LogView view, int index, long from, FileChannel channel, ProducerReplay replay) {
+    private SegmentExport(
+            LogView view, int index, long from, long below, FileChannel channel, @Nullable ProducerReplay replay) {
         this.view = view;
         this.segment = view.segment(index);
         this.from = from;
-        this.nextOffset = view.nextOffset(index);
+        this.nextOffset = Math.min(below, view.nextOffset(index));
+        this.endsEarly = below < view.nextOffset(index);
         this.channel = channel;
         this.replay = replay;
     }
 
-    static Optional<SegmentExport> open(LogView view, int index, long from, TieredView.Link link) throws IOException {
+    /** Without {@code replay}, the export has no producers. */
+    static Optional<SegmentExport> open(LogView view, long from, long below, @Nullable ProducerReplay replay)
+            throws IOException {
+        int index = view.floorIndex(from);
         FileHandle file = view.segment(index).segment().log();
         Path path = file.path();
         FileChannel channel;
         try {
-            channel = link.disk().open(path, Disk.Mode.READ);
+            channel = file.openAside(path);
         } catch (NoSuchFileException absent) {
             if (file.isGone() || !file.path().equals(path)) {
                 return Optional.empty();
@@ -54,7 +60,7 @@ public final class SegmentExport implements AutoCloseable {
             channel.close();
             return Optional.empty();
         }
-        return Optional.of(new SegmentExport(view, index, from, channel, link.replay()));
+        return Optional.of(new SegmentExport(view, index, from, below, channel, replay));
     }
 
     /**
@@ -64,8 +70,8 @@ public final class SegmentExport implements AutoCloseable {
      */
     public List<BatchRange> scan(int rangeBytes) throws IOException {
         view.requireWhole(from, nextOffset);
-        BatchCursor cursor =
-                new BatchCursor(channel, segment.positionOf(channel, from), segment.size(), BatchCursor.SCAN_WINDOW);
+        int end = endsEarly ? segment.positionOf(channel, nextOffset) : segment.size();
+        BatchCursor cursor = new BatchCursor(channel, segment.positionOf(channel, from), end, BatchCursor.SCAN_WINDOW);
         List<BatchRange> ranges = new ArrayList<>();
         long next = segment.baseOffset();
         boolean more = cursor.next();
@@ -115,7 +121,12 @@ public final class SegmentExport implements AutoCloseable {
 
     /** The producer snapshot at the segment's end. Empty if the log has changed meanwhile. */
     public Optional<ByteBuffer> producers() throws IOException {
-        return replay.snapshotAt(view, nextOffset);
+        return replay == null ? Optional.of(ByteBuffer.allocate(0)) : replay.snapshotAt(view, nextOffset);
+    }
+
+    /** The first offset after what is exported. */
+    public long nextOffset() {
+        return nextOffset;
     }
 
     /** Whether the log was truncated since, so that the bytes read must be discarded. */

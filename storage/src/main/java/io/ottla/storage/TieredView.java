@@ -1,7 +1,6 @@
 package io.ottla.storage;
 
 import io.ottla.storage.config.LogConfig;
-import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ public final class TieredView {
     private final Link link;
 
     /** What the views of a tiered log share. */
-    record Link(TieredRange range, LogConfig config, Disk disk, ProducerReplay replay) {}
+    record Link(TieredRange range, LogConfig config, ProducerReplay replay) {}
 
     TieredView(LogView view, Link link) {
         this.view = view;
@@ -115,12 +114,12 @@ public final class TieredView {
         if (offset < view.localStartOffset() || index == view.segmentCount() - 1) {
             throw new IllegalArgumentException("offset " + offset + " lies in no sealed segment");
         }
-        return SegmentExport.open(view, index, offset, link);
+        return SegmentExport.open(view, offset, Long.MAX_VALUE, link.replay());
     }
 
     /** The leader epochs of the records in {@code [from, to)}. */
     public List<EpochStart> epochs(long from, long to) {
-        return view.epochs().truncateFromEnd(to).truncateFromStart(from).starts();
+        return view.epochStarts(from, to);
     }
 
     /** What a copy of the local segments must know of the records before them. Empty if the log has changed meanwhile. */

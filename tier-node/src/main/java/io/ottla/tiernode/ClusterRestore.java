@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.Retirement;
 import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.restore.FoundTopic;
 import io.ottla.tier.restore.Restorer;
@@ -15,6 +16,7 @@ import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -34,6 +37,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 record ClusterRestore(
         TierContext context,
+        StatusCollector statuses,
         String from,
         Optional<String> topic,
         boolean takeOver,
@@ -75,26 +79,32 @@ record ClusterRestore(
         Map<String, StatePart.Tiered> saved = states.tieredTopics(index);
         RestorePoint point =
                 RestorePoint.of(states, context.image().tiers().storeId().orElse(""));
-        Shortfall shortfall = new Shortfall(saved, acceptsLoss);
+        Shortfall shortfall = Shortfall.of(saved, acceptsLoss);
+        BackupRestore backup = new BackupRestore(topics, index, states.backup(index));
         Map<TopicPartition, TierPointer> restored = new HashMap<>();
         Set<String> folders = new HashSet<>();
         Set<String> owned = takenOver(job, store, restored, folders);
-        List<FoundTopic> found = restorer.topics(
-                context.lostFolders(restorer, from).stream()
-                        .filter(one -> !folders.contains(one))
-                        .toList(),
-                name -> !owned.contains(name) && topic.map(name::equals).orElse(true));
+        List<FoundTopic> found = restorer.bestOf(backup.eligible(
+                restorer.all(
+                        context.lostFolders(restorer, from).stream()
+                                .filter(one -> !folders.contains(one))
+                                .toList(),
+                        name -> !owned.contains(name) && topic.map(name::equals).orElse(true)),
+                saved,
+                topic.isPresent()));
         Set<String> present = new HashSet<>(owned);
         found.forEach(one -> present.add(one.name()));
         for (StatePart.Tiered one : saved.values()) {
             if (!present.contains(one.name())
                     && topic.map(one.name()::equals).orElse(true)
-                    && !Purge.isMarked(store, lost.topic(one.id()))) {
+                    && !Purge.isMarked(store, lost.topic(one.id()))
+                    && Retirement.of(store, lost.topic(one.id())).isEmpty()) {
                 shortfall.tell(
                         job,
                         "topic",
                         one.name(),
-                        "it was tiered, and the store has no manifest of it in " + lost.topic(one.id()));
+                        "it was " + (one.topicId().isPresent() ? "backed up" : "tiered")
+                                + ", and the store has no manifest of it in " + lost.topic(one.id()));
             }
         }
         if (takeOver) {
@@ -102,7 +112,7 @@ record ClusterRestore(
                     .ifPresent(sign -> job.note(
                             "cluster", from, sign + ". If it does, --take-over deletes objects that it still reads"));
         }
-        if (present.isEmpty()) {
+        if (present.isEmpty() && (topic.isPresent() || backup.backup().isEmpty())) {
             job.fail(
                     "cluster",
                     from,
@@ -112,33 +122,57 @@ record ClusterRestore(
                                     + topic.map(name -> name + " ").orElse("") + "of it"));
             return;
         }
-        for (FoundTopic one : found) {
-            if (topics.restore(point.withAdopted(one), takeOver, shortfall, point)) {
-                folders.add(one.folder());
-                one.partitions()
-                        .forEach(partition -> restored.put(
-                                new TopicPartition(one.name(), partition.partition()), partition.pointer()));
-            }
-        }
-        job.note(
-                "state",
-                "",
-                index.map(one -> "it was saved at " + Instant.ofEpochMilli(one.savedMs()))
-                        .orElse("the store has no saved state, so offsets, schemas, quotas and ACLs are lost"));
+        Optional<RestorePoint.Saved> chosen = index.isPresent()
+                ? point.chosen(job, storedEnds(restorer, job, saved, found), found)
+                : Optional.empty();
         try (Admin admin = context.openAdmin(job)) {
+            Optional<SavedSettings> settings =
+                    topic.isEmpty() && backup.backup().isPresent()
+                            ? SavedSettings.open(topics, backup.backup().get(), shortfall)
+                                    .map(open -> new SavedSettings(topics, admin, open))
+                            : Optional.empty();
+            settings.ifPresent(SavedSettings::restoreSettings);
+            Set<String> unrestored = new HashSet<>();
+            // Connect begins once its placement topic exists, and would create the others.
+            for (FoundTopic one : found.stream()
+                    .sorted(Comparator.comparing(one -> one.name().endsWith("-placement")))
+                    .toList()) {
+                List<TierPointer> pointers =
+                        backup.rewound(one, chosen.or(point::oldest)).pointers();
+                if (topics.restore(
+                        point.withAdopted(one),
+                        takeOver,
+                        shortfall,
+                        point,
+                        change -> change.as(pointers, backup.mirror(one, point)))) {
+                    folders.add(lost.topic(one.topicId()));
+                    one.partitions()
+                            .forEach(partition -> restored.put(
+                                    new TopicPartition(one.name(), partition.partition()), partition.pointer()));
+                } else if (one.isBackup()) {
+                    unrestored.add(one.name());
+                }
+            }
+            job.note(
+                    "state",
+                    "",
+                    index.map(one -> "it was saved at " + Instant.ofEpochMilli(one.savedMs()))
+                            .orElse("the store has no saved state, so offsets, schemas, quotas and ACLs are lost"));
             new SavedSchemas(context, admin).skipIds(job, states, index, false);
             if (index.isPresent()) {
+                LostTopics lostTopics = LostTopics.of(states, index.get(), unrestored);
                 OffsetRestore offsets =
                         new OffsetRestore(admin, job, restored, id -> folders.contains(lost.topic(id)), topic);
-                restoreState(
-                        job,
-                        admin,
-                        states,
-                        index.get(),
-                        offsets,
-                        point.rewinding(job, storedEnds(restorer, job, saved, found)));
+                Set<String> groups =
+                        restoreGroups(states, index.get(), lostTopics, offsets, point.rewinding(job, chosen));
+                backup.tellRepeats(point.isExact(chosen, found), groups);
+                restoreRest(job, admin, states, backup, lostTopics);
             }
+            settings.ifPresent(SavedSettings::restoreUsers);
+            settings.ifPresent(SavedSettings::restoreLinks);
         }
+        new Loads(context, statuses)
+                .await(job, found.stream().map(FoundTopic::name).toList());
     }
 
     /**
@@ -207,15 +241,16 @@ record ClusterRestore(
         return ends;
     }
 
-    private void restoreState(
-            Job job,
-            Admin admin,
+    /** Returns the groups that have offsets in restored topics. */
+    private Set<String> restoreGroups(
             SavedStates states,
             StateIndex index,
+            LostTopics lost,
             OffsetRestore offsets,
             RestorePoint.Rewinding rewinding)
             throws IOException {
-        LostTopics lost = LostTopics.of(states, index);
+        Job job = offsets.job();
+        Set<String> groups = new TreeSet<>();
         states.visit(
                 index,
                 StateIndex.Kind.GROUPS,
@@ -223,6 +258,11 @@ record ClusterRestore(
                     Set<String> changelogs = lost.changelogsByGroup().getOrDefault(group.name(), Set.of());
                     if (changelogs.isEmpty() || allOffsets) {
                         offsets.restore(group, rewinding);
+                        if (group.offsets().stream()
+                                .anyMatch(one -> offsets.restored()
+                                        .containsKey(new TopicPartition(one.topic(), one.partition())))) {
+                            groups.add(group.name());
+                        }
                     } else if (group.offsets().stream()
                             .anyMatch(one -> topic.map(one.topic()::equals).orElse(true))) {
                         job.skip(
@@ -233,12 +273,23 @@ record ClusterRestore(
                                         + String.join(", ", changelogs));
                     }
                 }));
+        return groups;
+    }
+
+    private void restoreRest(Job job, Admin admin, SavedStates states, BackupRestore backup, LostTopics lost)
+            throws IOException {
+        StateIndex index = backup.index().orElseThrow();
         if (topic.isPresent()) {
             job.skip("state", "", "schemas, quotas and ACLs come back only with a restore of all topics");
             return;
         }
-        lost.tell(job);
-        job.note("state", "", "users, tokens, links, and the settings of brokers are never saved");
+        lost.tell(job, backup.backup().isPresent());
+        job.note(
+                "state",
+                "",
+                backup.backup().isPresent()
+                        ? "delegation tokens are never saved"
+                        : "users, tokens, links, and the settings of brokers are never saved without a backup");
         new SavedSchemas(context, admin).restore(job, states, index);
         AccessRules rules = new AccessRules(admin);
         rules.restoreQuotas(job, states, index);

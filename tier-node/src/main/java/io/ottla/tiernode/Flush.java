@@ -8,6 +8,7 @@ import io.ottla.actors.time.Uptime;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.work.BackupSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,15 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
-/** Brings into the store what the tiered topics have when it begins, and then saves the state. A restore then lacks only what came later. */
+/** Brings into the store what the tiered and backed-up topics have when it begins, and then saves the state. A restore then lacks only what came later. */
 record Flush(TierContext context, StatusCollector statuses, Optional<String> topic) implements Job.Work {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -35,15 +40,27 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
-        List<TopicImage> topics = context.tieredTopics(topic).stream()
-                .filter(one -> copies(job, one))
+        List<TopicImage> topics = context.storedTopics(topic).stream()
+                .filter(one -> !context.isTiered(one) || copies(job, one))
                 .toList();
-        Map<TopicIdPartition, Long> ends = ends(job, topics);
+        Map<TopicIdPartition, Long> ends = offsets(job, topics, OffsetSpec.latest());
+        Map<TopicIdPartition, Long> starts = offsets(
+                job,
+                topics.stream()
+                        .filter(one -> !context.isTiered(one) && ends.keySet().containsAll(TierContext.partitions(one)))
+                        .toList(),
+                OffsetSpec.earliest());
+        Predicate<TopicIdPartition> isStored = id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE)
+                && (!starts.containsKey(id)
+                        || context.pointer(id)
+                                .manifest()
+                                .filter(name -> name.start() >= starts.get(id))
+                                .isPresent());
         Map<TopicIdPartition, Long> waiting = new HashMap<>(ends);
         Map<TopicPartition, Long> blockedSinceMs = new HashMap<>();
         long askAtMs = Uptime.ms();
         while (true) {
-            waiting.entrySet().removeIf(end -> context.pointer(end.getKey()).next() >= end.getValue());
+            waiting.keySet().removeIf(isStored);
             if (waiting.isEmpty()) {
                 break;
             }
@@ -55,8 +72,7 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         List<TopicImage> stored = topics.stream()
-                .filter(one -> TierContext.partitions(one).stream()
-                        .allMatch(id -> context.pointer(id).next() >= ends.getOrDefault(id, Long.MAX_VALUE)))
+                .filter(one -> TierContext.partitions(one).stream().allMatch(isStored))
                 .toList();
         Map<TopicIdPartition, PartitionCheck> checks = context.check(stored, job, store, false);
         stored.stream()
@@ -64,13 +80,21 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
                 .forEach(one -> job.did("topic", one.name(), "the store has all records from before this command"));
         MetadataImage image = context.image();
         long untiered = image.topics().all().stream()
-                .filter(one -> StateSaver.isLostWithTheCluster(image, one))
+                .filter(one -> StateSaver.isLostWithTheCluster(image, one)
+                        && !(context.backsUp() && BackupSettings.isState(one.name())))
                 .count();
         if (topic.isEmpty() && untiered > 0) {
-            job.note("topics", "", "the store has nothing of " + Job.count(untiered, "untiered topic"));
+            job.note(
+                    "topics",
+                    "",
+                    "the store has nothing of " + Job.count(untiered, context.backsUp() ? "topic" : "untiered topic"));
         }
         StateSaver.save(context, store, keys);
-        job.did("state", "", "offsets, schemas, quotas and ACLs are saved");
+        job.did(
+                "state",
+                "",
+                "offsets, schemas, quotas" + (context.backsUp() ? ", ACLs, settings and links" : " and ACLs")
+                        + " are saved");
     }
 
     /** A pointer says what was put. Only a listing shows what is there. */
@@ -93,12 +117,12 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
         return copies;
     }
 
-    private Map<TopicIdPartition, Long> ends(Job job, List<TopicImage> topics) throws IOException {
+    private Map<TopicIdPartition, Long> offsets(Job job, List<TopicImage> topics, OffsetSpec which) throws IOException {
         List<TopicIdPartition> ids = topics.stream()
                 .flatMap(one -> TierContext.partitions(one).stream())
                 .toList();
         Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
-        ids.forEach(id -> latest.put(id.topicPartition(), OffsetSpec.latest()));
+        ids.forEach(id -> latest.put(id.topicPartition(), which));
         Map<TopicIdPartition, Long> ends = new HashMap<>();
         try (Admin admin = context.openAdmin()) {
             ListOffsetsResult found = admin.listOffsets(latest);
@@ -121,7 +145,8 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
     /** Asks the leaders of the waiting partitions again, and fails those that have long been blocked. */
     private void giveUpBlocked(Job job, Map<TopicIdPartition, Long> waiting, Map<TopicPartition, Long> blockedSinceMs) {
         Map<TopicPartition, String> reasons = new HashMap<>();
-        for (TierStatus.PartitionRow row : statuses.flush(topic).join().partitions()) {
+        TierStatus status = statuses.flush(topic).join();
+        for (TierStatus.PartitionRow row : status.partitions()) {
             TopicPartition partition = new TopicPartition(row.topic(), row.partition());
             if (row.blocked() != null) {
                 reasons.put(partition, Objects.requireNonNullElse(row.reason(), row.blocked()));
@@ -129,9 +154,14 @@ record Flush(TierContext context, StatusCollector statuses, Optional<String> top
                 reasons.put(partition, "its leader is of version 0.2.0, which cannot flush");
             }
         }
+        Set<Uuid> stored =
+                context.storedTopics(topic).stream().map(TopicImage::id).collect(Collectors.toSet());
+        Map<String, String> ofBackup = status.backupProblems();
         for (TopicIdPartition id : waiting.keySet()) {
-            if (!context.image().tiers().topic(id.topicId()).enabled()) {
+            if (!stored.contains(id.topicId())) {
                 reasons.put(id.topicPartition(), "it was deleted or switched off meanwhile");
+            } else if (ofBackup.containsKey(id.topic())) {
+                reasons.putIfAbsent(id.topicPartition(), ofBackup.get(id.topic()));
             }
         }
         blockedSinceMs.keySet().retainAll(reasons.keySet());

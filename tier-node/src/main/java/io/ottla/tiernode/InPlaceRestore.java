@@ -71,7 +71,14 @@ record InPlaceRestore(TierContext context, StatusCollector statuses, Optional<St
                 name -> topic.map(name::equals).orElse(true));
         RestorePoint point = RestorePoint.of(new SavedStates(store, keys), "");
         for (FoundTopic one : forgotten) {
-            topics.restore(point.withAdopted(one), true, Shortfall.withoutState(acceptsLoss), point);
+            if (one.isBackup() && context.image().topics().topic(one.name()).isPresent()) {
+                job.skip(
+                        "folder",
+                        one.folder(),
+                        "it holds a forgotten backup of " + one.name() + "; delete it when nothing needs it");
+            } else {
+                topics.restore(point.withAdopted(one), true, Shortfall.withoutState(acceptsLoss), point);
+            }
         }
         if (job.hasChanges()) {
             job.note(

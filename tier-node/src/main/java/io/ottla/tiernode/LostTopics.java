@@ -2,6 +2,7 @@ package io.ottla.tiernode;
 
 import io.ottla.tier.saved.SavedStates;
 import io.ottla.tier.saved.StateIndex;
+import io.ottla.tier.work.BackupSettings;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -10,12 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The topics of a lost cluster that were not tiered, and the applications that kept their state in them. */
 record LostTopics(Set<String> names, Map<String, Set<String>> changelogsByGroup) {
     private static final String CHANGELOG = "-changelog";
 
-    static LostTopics of(SavedStates states, StateIndex index) throws IOException {
+    /** {@code unrestored} are in the store and do not come back. */
+    static LostTopics of(SavedStates states, StateIndex index, Set<String> unrestored) throws IOException {
         Set<String> names = new TreeSet<>();
         states.visit(index, StateIndex.Kind.UNTIERED_TOPICS, part -> names.addAll(part.untieredTopics()));
         Set<String> groups = new HashSet<>();
@@ -26,7 +29,7 @@ record LostTopics(Set<String> names, Map<String, Set<String>> changelogsByGroup)
                         .filter(group -> !group.share())
                         .forEach(group -> groups.add(group.name())));
         Map<String, Set<String>> changelogs = new TreeMap<>();
-        for (String name : names) {
+        for (String name : Stream.concat(names.stream(), unrestored.stream()).toList()) {
             application(name, groups)
                     .ifPresent(group -> changelogs
                             .computeIfAbsent(group, first -> new TreeSet<>())
@@ -49,9 +52,14 @@ record LostTopics(Set<String> names, Map<String, Set<String>> changelogsByGroup)
     }
 
     /** Lists them, and names the Connect clusters among their users. */
-    void tell(Job job) {
+    void tell(Job job, boolean hadBackup) {
         for (String name : names) {
-            job.skip("topic", name, "it was not tiered, so the store has none of it");
+            if (!hadBackup || !BackupSettings.isState(name)) {
+                job.skip(
+                        "topic",
+                        name,
+                        "it was not " + (hadBackup ? "backed up" : "tiered") + ", so the store has none of it");
+            }
             String stem = name.replaceFirst("-configs$", "");
             if (name.endsWith("-configs") && names.containsAll(List.of(stem + "-offsets", stem + "-status"))) {
                 job.note(

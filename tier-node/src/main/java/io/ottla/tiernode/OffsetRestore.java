@@ -129,6 +129,13 @@ record OffsetRestore(
             OptionalLong earlier = rewinding.of(group, one);
             // Without an offset in the log, a consumer would by default begin at its end.
             long offset = Math.max(earlier.orElse(0), Math.min(one.offset(), log.start()));
+            if (offset < log.start()) {
+                if (earlier.isPresent() && !one.topic().endsWith(RestorePoint.REPARTITION)) {
+                    notes.add("it may not have read the offsets " + offset + " to " + (log.start() - 1) + " of "
+                            + partition(one) + ", which had expired or were deleted");
+                }
+                offset = log.start();
+            }
             if (earlier.isEmpty()) {
                 fromStart.add(partition(one).toString());
             } else if (offset > log.next()) {

@@ -25,6 +25,8 @@ import java.util.stream.IntStream;
  */
 record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
 
+    static final String REPARTITION = "-repartition";
+
     /** A state with its tiered topics, by their folders. */
     record Saved(StateIndex index, Map<String, StatePart.Tiered> topics) {}
 
@@ -78,8 +80,69 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
      * @param ends where the store's records of partition n end at index n, for each topic folder that is not deleted
      */
     Rewinding rewinding(Job job, Map<String, List<Long>> ends) throws IOException {
-        Optional<Saved> stored =
-                saved.stream().filter(state -> isStored(state, ends)).findFirst();
+        return rewinding(job, chosen(job, ends, List.of()));
+    }
+
+    /**
+     * The newest state whose records are all in the store. Streams deletes a repartition topic's records once it has read them, often
+     * before they are copied. If a state has such records under way, an earlier state counts, whose records were all read by then.
+     */
+    Optional<Saved> chosen(Job job, Map<String, List<Long>> ends, List<FoundTopic> found) throws IOException {
+        List<Saved> stored =
+                saved.stream().dropWhile(state -> !isStored(state, ends)).toList();
+        List<FoundTopic> purged = found.stream()
+                .filter(one -> one.isBackup() && one.name().endsWith(REPARTITION))
+                .toList();
+        if (stored.isEmpty() || purged.isEmpty()) {
+            return stored.stream().findFirst();
+        }
+        Map<List<Object>, Long> read = new HashMap<>();
+        visitOffsets(
+                stored.get(0), (place, offset) -> read.merge(List.of(place.get(1), place.get(3)), offset, Math::max));
+        for (Saved state : stored) {
+            if (purged.stream().noneMatch(topic -> isUnderWay(state, topic, read))) {
+                return Optional.of(state);
+            }
+        }
+        Saved oldest = stored.get(stored.size() - 1);
+        purged.stream()
+                .filter(topic -> isUnderWay(oldest, topic, read))
+                .forEach(
+                        topic -> job.note(
+                                "topic",
+                                topic.name(),
+                                "its application lagged, and has deleted records before they were copied. Its results may lack them, unless you reset it"));
+        return Optional.of(oldest);
+    }
+
+    private static boolean isUnderWay(Saved state, FoundTopic topic, Map<List<Object>, Long> read) {
+        List<Long> logEnds = Optional.ofNullable(state.topics().get(topic.folder()))
+                .map(StatePart.Tiered::logEnds)
+                .orElse(List.of());
+        return topic.partitions().stream()
+                .limit(logEnds.size())
+                .anyMatch(one -> read.getOrDefault(List.of(topic.name(), one.partition()), 0L)
+                        < Math.min(logEnds.get(one.partition()), one.pointer().start()));
+    }
+
+    Optional<Saved> oldest() {
+        return saved.stream().reduce((newer, older) -> older);
+    }
+
+    /** Whether the topics end where their logs did at the newest state, and the groups get their offsets from that. */
+    boolean isExact(Optional<Saved> chosen, List<FoundTopic> found) {
+        return chosen.equals(saved.stream().findFirst())
+                && chosen.isPresent()
+                && found.stream()
+                        .allMatch(topic -> topic.ends()
+                                .equals(Optional.ofNullable(
+                                                chosen.get().topics().get(topic.folder()))
+                                        .map(StatePart.Tiered::logEnds)
+                                        .orElse(List.of())));
+    }
+
+    /** The same from a {@link #chosen} state. */
+    Rewinding rewinding(Job job, Optional<Saved> stored) throws IOException {
         if (saved.isEmpty() || stored.equals(Optional.of(saved.get(0)))) {
             return (group, newest) -> OptionalLong.of(newest.offset());
         }

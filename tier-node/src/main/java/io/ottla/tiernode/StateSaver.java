@@ -27,6 +27,7 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -36,10 +37,11 @@ import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /**
- * Saves the cluster's state in the store while a topic is tiered. The first broker that has found the store does it at an
+ * Saves the cluster's state in the store while a topic is tiered or the backup is on. The first broker that has found the store does it at an
  * interval. The leader of the registry's topic does it after each change there, because records name their schemas. Two may overlap.
  * Thread-safe.
  */
@@ -54,6 +56,9 @@ final class StateSaver implements WarningSource {
 
     /** Changes of the registry make saves take at most about a tenth of the time. */
     private static final int PAUSE_PER_SAVING = 10;
+
+    /** See {@link RestorePoint#chosen}. */
+    private static final int SPARE_STATES = 3;
 
     private static final TopicPartition SCHEMAS = new TopicPartition(RegistrySettings.TOPIC, 0);
 
@@ -79,7 +84,7 @@ final class StateSaver implements WarningSource {
         int nodeId = context.broker().nodeId();
         boolean isFirst = context.firstWithStore().equals(Optional.of(nodeId));
         long schemasEnd = tiers.reachedBy().contains(nodeId) ? ledSchemasEnd() : 0;
-        if (admin.isEmpty() || !tiers.isInUse() || (!isFirst && schemasEnd == 0)) {
+        if (admin.isEmpty() || !(tiers.isInUse() || context.backsUp()) || (!isFirst && schemasEnd == 0)) {
             waitingSinceMs = Uptime.ms();
             saved = false;
             forgotSchemas = false;
@@ -125,6 +130,9 @@ final class StateSaver implements WarningSource {
                     schemas = new SavedSchemas(context, admin).save(writer);
                     new AccessRules(admin).save(writer);
                     saveTopics(context, admin, writer);
+                    if (context.backsUp()) {
+                        writer.add(SavedSettings.of(context.image(), context.backup()));
+                    }
                 } catch (KafkaException | IllegalStateException | UncheckedIOException failure) {
                     throw new IOException(TierContext.reason(failure), failure);
                 }
@@ -134,13 +142,24 @@ final class StateSaver implements WarningSource {
             public boolean isStored(StateIndex earlier) throws IOException {
                 return states.tieredTopics(Optional.of(earlier)).values().stream()
                         .allMatch(saved -> {
-                            Optional<TopicImage> topic =
-                                    context.image().topics().topic(saved.id()).filter(one -> copies(context, one));
+                            Optional<TopicImage> topic = context.image()
+                                    .topics()
+                                    .topic(saved.topicId().orElse(saved.id()))
+                                    .filter(one -> copies(context, one)
+                                            && context.image()
+                                                    .tiers()
+                                                    .storedAs(one.id())
+                                                    .equals(Optional.of(saved.id())));
                             return topic.stream()
                                     .flatMap(one -> TierContext.partitions(one).stream())
                                     .allMatch(id -> saved.isWithin(
                                             id.partition(), context.pointer(id).next()));
                         });
+            }
+
+            @Override
+            public int spareStates() {
+                return context.backsUp() ? SPARE_STATES : 0;
             }
 
             @Override
@@ -152,54 +171,64 @@ final class StateSaver implements WarningSource {
     }
 
     private static boolean copies(TierContext context, TopicImage topic) {
-        return context.image().tiers().topic(topic.id()).enabled()
-                && context.logConfig(topic).tier().copies();
+        return context.isTiered(topic)
+                ? context.logConfig(topic).tier().copies()
+                : context.image().tiers().storedAs(topic.id()).isPresent();
     }
 
     private static void saveTopics(TierContext context, Admin admin, StateWriter writer) throws IOException {
         MetadataImage image = context.image();
-        Map<TopicPartition, OffsetSpec> led = new HashMap<>();
+        Map<Boolean, Map<TopicPartition, OffsetSpec>> led = Map.of(true, new HashMap<>(), false, new HashMap<>());
         image.topics().all().stream()
                 .filter(topic -> copies(context, topic))
                 .forEach(topic -> topic.partitions().stream()
                         .filter(PartitionImage::hasLeader)
-                        .forEach(one ->
-                                led.put(new TopicPartition(topic.name(), one.partition()), OffsetSpec.latest())));
-        ListOffsetsResult logEnds = admin.listOffsets(led, new ListOffsetsOptions().timeoutMs(LOG_ENDS_WITHIN_MS));
+                        .forEach(one -> Objects.requireNonNull(led.get(SourceOffsets.mayBeIn(topic.name())))
+                                .put(new TopicPartition(topic.name(), one.partition()), OffsetSpec.latest())));
+        // Connectors' positions are taken before the records that they stand for, as those of groups are.
+        Map<TopicPartition, Long> logEnds = logEnds(admin, Objects.requireNonNull(led.get(true)));
+        logEnds.putAll(logEnds(admin, Objects.requireNonNull(led.get(false))));
         for (TopicImage topic : image.topics().all()) {
-            TieredTopic tiered = image.tiers().topic(topic.id());
-            if (tiered.enabled()) {
+            Optional<Uuid> storedAs = image.tiers().storedAs(topic.id());
+            if (storedAs.isPresent()) {
+                TieredTopic stored = image.tiers().topic(storedAs.get());
                 List<TierPointer> pointers = topic.partitions().stream()
-                        .map(one -> tiered.pointer(one.partition()))
+                        .map(one -> stored.pointer(one.partition()))
                         .toList();
                 writer.add(new StatePart.Tiered(
                         topic.name(),
-                        topic.id(),
+                        storedAs.get(),
                         pointers.stream().map(TierPointer::start).toList(),
                         pointers.stream().map(TierPointer::end).toList(),
-                        tiered.adopted(),
+                        stored.adopted(),
                         TierContext.partitions(topic).stream()
                                 .filter(id -> copies(context, topic))
-                                .map(id -> logEnd(logEnds, id.topicPartition()))
-                                .toList()));
+                                // An end that is not known counts as one that the store never reaches.
+                                .map(id -> logEnds.getOrDefault(id.topicPartition(), Long.MAX_VALUE))
+                                .toList(),
+                        Optional.of(topic.id()).filter(id -> !id.equals(storedAs.get()))));
             } else if (isLostWithTheCluster(image, topic)) {
                 writer.addUntiered(topic.name());
             }
         }
     }
 
-    /** An end that is not known counts as one that the store never reaches. */
-    private static long logEnd(ListOffsetsResult logEnds, TopicPartition partition) {
-        try {
-            return result(logEnds.partitionResult(partition)).offset();
-        } catch (KafkaException | IllegalArgumentException withoutLeader) {
-            return Long.MAX_VALUE;
+    private static Map<TopicPartition, Long> logEnds(Admin admin, Map<TopicPartition, OffsetSpec> led) {
+        ListOffsetsResult asked = admin.listOffsets(led, new ListOffsetsOptions().timeoutMs(LOG_ENDS_WITHIN_MS));
+        Map<TopicPartition, Long> ends = new HashMap<>();
+        for (TopicPartition partition : led.keySet()) {
+            try {
+                ends.put(partition, result(asked.partitionResult(partition)).offset());
+            } catch (KafkaException withoutLeader) {
+                ends.remove(partition);
+            }
         }
+        return ends;
     }
 
     /** Whether the store has neither a topic's records nor what they stand for. */
     static boolean isLostWithTheCluster(MetadataImage image, TopicImage topic) {
-        return !image.tiers().topic(topic.id()).enabled()
+        return image.tiers().storedAs(topic.id()).isEmpty()
                 && !Topic.isInternal(topic.name())
                 && !topic.name().equals(RegistrySettings.TOPIC);
     }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -43,13 +44,26 @@ record StatusCollector(TierContext context, PeerClient peers) {
             "it has no store: set " + TierSettings.SYSTEM_ENABLE + "=true and " + TierSettings.URL;
 
     /** What one broker tells. {@code deletions} has all its problems with a store that it has found. */
-    record Share(@Nullable String store, @Nullable String deletions, List<TierStatus.PartitionRow> partitions) {}
+    record Share(
+            @Nullable String store,
+            @Nullable String deletions,
+            List<TierStatus.PartitionRow> partitions,
+            List<BackupRows.Told> backups) {
+        /** Versions before 0.4.0 tell of no backup. */
+        Share {
+            backups = Objects.requireNonNullElse(backups, List.of());
+        }
+
+        static Share without(String why) {
+            return new Share(why, null, List.of(), List.of());
+        }
+    }
 
     Share own(Optional<String> topic, boolean flushes) {
         context.admin().get().filter(admin -> flushes).ifPresent(admin -> admin.flush(topic));
         Optional<WorkStatus> work = context.admin().get().map(TierAdmin::status);
         if (work.isEmpty()) {
-            return new Share(NO_STORE, null, List.of());
+            return Share.without(NO_STORE);
         }
         WorkStatus status = work.get();
         return new Share(
@@ -58,7 +72,8 @@ record StatusCollector(TierContext context, PeerClient peers) {
                 status.partitions().stream()
                         .filter(one -> topic.map(one.id().topic()::equals).orElse(true))
                         .map(one -> row(one, status.store()))
-                        .toList());
+                        .toList(),
+                new BackupRows(context).own(status, topic));
     }
 
     /** The text names no topic, because the caller may not be allowed to see it. */
@@ -73,6 +88,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
                         + (reads.size() == 1 ? " partition: " : " partitions, such as: ") + reason));
         status.deletions().ifPresent(one -> problems.add("it cannot delete: " + one.text()));
         status.backlog().ifPresent(one -> problems.add(one.text()));
+        status.backup().fault().ifPresent(problems::add);
         return problems.isEmpty() ? null : String.join("; ", problems);
     }
 
@@ -124,7 +140,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
             return CompletableFuture.completedFuture(own(topic, flushes));
         }
         if (image.liveBroker(id).isEmpty()) {
-            return CompletableFuture.completedFuture(new Share("it is down", null, List.of()));
+            return CompletableFuture.completedFuture(Share.without("it is down"));
         }
         String target = PATH + "?flush=" + flushes
                 + topic.map(name -> "&topic=" + URLEncoder.encode(name, StandardCharsets.UTF_8))
@@ -134,8 +150,8 @@ record StatusCollector(TierContext context, PeerClient peers) {
                         peers.body(response, MAX_BYTES, TIMEOUT_MS).thenApply(body -> parse(response, body)))
                 .toCompletableFuture()
                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .exceptionally(failure ->
-                        new Share("its HTTP port does not answer: " + TierContext.reason(failure), null, List.of()));
+                .exceptionally(
+                        failure -> Share.without("its HTTP port does not answer: " + TierContext.reason(failure)));
     }
 
     private static Share parse(HttpResponse response, ByteString body) {
@@ -168,7 +184,14 @@ record StatusCollector(TierContext context, PeerClient peers) {
             }
         }
         boolean allowed = image.allows(Capability.TIERED_STORAGE);
-        return new TierStatus(allowed ? null : TierSwitch.LEVEL_TOO_LOW, brokers, rows);
+        BackupRows backup = new BackupRows(context);
+        Map<Integer, List<BackupRows.Told>> ofBackup = new HashMap<>();
+        shares.forEach((id, share) -> ofBackup.put(id, share.backups()));
+        return new TierStatus(
+                allowed ? null : TierSwitch.LEVEL_TOO_LOW,
+                brokers,
+                rows,
+                backup.exist(name) ? backup.join(image, name, ofBackup, rows) : null);
     }
 
     private record Led(int leader, String topic, int partition) {}

@@ -1,34 +1,55 @@
 package io.ottla.tiernode;
 
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.read.IndexCache;
+import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Loader;
 import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.store.StoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * Compares the pointers of tiered partitions with their objects.
+ * Compares the pointers of tiered and backed-up partitions with their objects.
  *
  * @param visible whether the caller may see a topic
- * @param records whether to read all records too
+ * @param records whether to read all records too, and to compare those of the backup with the cluster's
  */
 record StoreCheck(TierContext context, Optional<String> topic, Predicate<String> visible, boolean records)
         implements Job.Work {
 
     @Override
     public void run(Job job, ObjectStore store, Keys keys) throws IOException {
-        List<TopicImage> all = context.tieredTopics(topic);
+        List<TopicImage> all = context.storedTopics(topic);
         List<TopicImage> shown =
                 all.stream().filter(one -> visible.test(one.name())).toList();
         Map<TopicIdPartition, PartitionCheck> checks = context.check(shown, job, store, records);
-        shown.forEach(one -> tell(job, checks, one));
+        try (Consumer<byte[], byte[]> consumer = context.node()
+                .clients()
+                .consumer(
+                        TierContext.CLIENT_ID,
+                        Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest"))) {
+            CopyComparison comparison = new CopyComparison(
+                    consumer,
+                    new Loader(
+                            new Indexes(store, new IndexCache(() -> 16 << 20)),
+                            context.backup().key()),
+                    job);
+            for (TopicImage one : shown) {
+                tell(job, checks, one, comparison);
+            }
+        }
         int hidden = all.size() - shown.size();
         if (hidden > 0) {
             job.skip("topics", "", "you may not describe " + Job.count(hidden, "tiered topic"));
@@ -45,25 +66,33 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
         }
     }
 
-    private void tell(Job job, Map<TopicIdPartition, PartitionCheck> checks, TopicImage one) {
+    private void tell(Job job, Map<TopicIdPartition, PartitionCheck> checks, TopicImage one, CopyComparison comparison)
+            throws IOException {
         long bytes = 0;
         long unnamed = 0;
         boolean whole = true;
         for (TopicIdPartition id : TierContext.partitions(one)) {
             PartitionCheck check = Objects.requireNonNull(checks.get(id));
-            if (!context.image().tiers().topic(one.id()).enabled()) {
+            if (context.storedTopics(Optional.of(one.name())).stream()
+                    .noneMatch(now -> now.id().equals(one.id()))) {
                 job.skip("topic", one.name(), "it was deleted or switched off meanwhile");
                 return;
             }
-            check.faults()
-                    .forEach(fault -> job.fail("partition", id.topicPartition().toString(), fault));
-            whole &= check.faults().isEmpty();
+            List<String> faults = check.faults().isEmpty() && !context.isTiered(one)
+                    ? ofCopy(id, one, comparison).stream().toList()
+                    : check.faults();
+            faults.forEach(fault -> job.fail("partition", id.topicPartition().toString(), fault));
+            whole &= faults.isEmpty();
             bytes += check.pointer().totals().bytes();
             unnamed += check.unnamedObjects();
         }
         if (!whole) {
             job.note(
-                    "topic", one.name(), "'ottla tier repair' shows what can be mended from the objects that are left");
+                    "topic",
+                    one.name(),
+                    context.isTiered(one)
+                            ? "'ottla tier repair' shows what can be mended from the objects that are left"
+                            : "'ottla tier repair --topic " + one.name() + " --records' makes a damaged copy anew");
         } else {
             job.add(
                     JobReport.Outcome.OK,
@@ -71,7 +100,26 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
                     one.name(),
                     Job.count(one.partitions().size(), "partition") + ", " + Job.count(bytes, "byte")
                             + (records ? " read" : "")
+                            + (records && !context.isTiered(one) ? " and compared with the cluster" : "")
                             + (unnamed > 0 ? "; " + Job.count(unnamed, "object") + " to be deleted" : ""));
+        }
+    }
+
+    private Optional<String> ofCopy(TopicIdPartition id, TopicImage one, CopyComparison comparison) throws IOException {
+        TierPointer copy = context.pointer(id);
+        if (copy.manifest().isEmpty()) {
+            return Optional.of("the backup has nothing of it yet; 'ottla tier status' says why");
+        }
+        try {
+            return records
+                    ? comparison.difference(
+                            id.topicPartition(), copy, context.logConfig(one).isCompacted())
+                    : Optional.empty();
+        } catch (StoreException failure) {
+            failure.rethrowUnlessOfObject();
+            return Optional.of(TierContext.reason(failure));
+        } catch (KafkaException failure) {
+            return Optional.of("it cannot be compared: " + TierContext.reason(failure));
         }
     }
 }

@@ -2,12 +2,14 @@ package io.ottla.tiernode;
 
 import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.restore.Chain;
 import io.ottla.tier.restore.FoundPartition;
 import io.ottla.tier.restore.FoundTopic;
+import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.PartitionRepair;
 import io.ottla.tier.restore.RepairPlan;
 import io.ottla.tier.restore.RepairedManifest;
@@ -20,11 +22,13 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /** Makes lost or damaged manifests anew: those of this cluster's topics, or those of a lost cluster before its restore. */
 record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wish wish) implements Job.Work {
@@ -60,6 +64,35 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
             }
             if (whole) {
                 job.add(JobReport.Outcome.OK, "topic", topic.name(), "its manifests and their objects are whole");
+            }
+        }
+        renewDamagedCopies(topics);
+    }
+
+    /** The log has all that a backup's copy should have, so a damaged copy is replaced and not mended. */
+    private void renewDamagedCopies(TopicRestore topics) throws IOException {
+        Job job = topics.job();
+        List<TopicImage> copied = context.storedTopics(wish.topic()).stream()
+                .filter(one -> !context.isTiered(one))
+                .toList();
+        Map<TopicIdPartition, PartitionCheck> checks = context.check(copied, job, topics.store(), wish.records());
+        for (TopicImage topic : copied) {
+            Optional<Copy> copy = context.image().tiers().backup(topic.id()).copy();
+            if (TierContext.partitions(topic).stream()
+                    .allMatch(id ->
+                            Objects.requireNonNull(checks.get(id)).faults().isEmpty())) {
+                job.add(JobReport.Outcome.OK, "topic", topic.name(), "its manifests and their objects are whole");
+            } else if (!job.executes
+                    || topics.ask(
+                            "topic",
+                            topic.name(),
+                            new TierChange.SwitchCopy(
+                                    topic.id(),
+                                    0,
+                                    Optional.empty(),
+                                    copy,
+                                    copy.map(old -> new Copy(Uuid.randomUuid(), old.keyId()))))) {
+                job.did("topic", topic.name(), "its damaged copy is made anew from the logs");
             }
         }
     }
@@ -164,7 +197,7 @@ record StoreRepair(TierContext context, StatusCollector statuses, StoreRepair.Wi
         if (wish.folder().isPresent() && folders.contains(wish.folder().get())) {
             String folder = wish.folder().get();
             Optional<FoundTopic> named = new Restorer(topics.store())
-                    .topics(List.of(folder), name -> true).stream().findAny();
+                    .all(List.of(folder), name -> true).stream().findAny();
             repairLost(
                     topics,
                     folder,

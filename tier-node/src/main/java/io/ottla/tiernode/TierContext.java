@@ -18,6 +18,7 @@ import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.store.ObjectStore;
+import io.ottla.tier.work.BackupSettings;
 import io.ottla.web.Futures;
 import java.io.IOException;
 import java.time.Duration;
@@ -87,8 +88,42 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
                 .toList();
     }
 
+    BackupSettings backup() {
+        return BackupSettings.of(broker.settings().get());
+    }
+
+    /** Whether this node's settings ask for a backup, and the cluster's level allows it. */
+    boolean backsUp() {
+        return broker.settings().get().getBoolean(BackupSettings.ENABLE) && image().allows(Capability.BACKUP);
+    }
+
+    /** The topics that are tiered or are to be backed up, by name; only the named one, if there is a name. */
+    List<TopicImage> storedTopics(Optional<String> name) {
+        if (!backsUp()) {
+            return tieredTopics(name);
+        }
+        MetadataImage image = image();
+        BackupSettings backup = backup();
+        return name.map(one -> image.topics().topic(one).stream())
+                .orElseGet(() -> image.topics().all().stream())
+                .filter(topic ->
+                        isTiered(topic) || backup.treatment(image, topic).copies())
+                .sorted(Comparator.comparing(TopicImage::name))
+                .toList();
+    }
+
+    boolean isTiered(TopicImage topic) {
+        return image().tiers().topic(topic.id()).enabled();
+    }
+
+    /** The partition under the id that its folder has. */
+    TopicIdPartition storedAs(TopicIdPartition id) {
+        return new TopicIdPartition(image().tiers().storedAs(id.topicId()).orElse(id.topicId()), id.topicPartition());
+    }
+
+    /** Of a tiered partition, or of a partition's copy. */
     TierPointer pointer(TopicIdPartition id) {
-        return image().tiers().topic(id.topicId()).pointer(id.partition());
+        return image().tiers().topic(storedAs(id).topicId()).pointer(id.partition());
     }
 
     static List<TopicIdPartition> partitions(TopicImage topic) {
@@ -116,7 +151,7 @@ record TierContext(PartContext node, Broker broker, Supplier<Optional<TierAdmin>
     Map<TopicIdPartition, PartitionCheck> check(List<TopicImage> topics, Job job, ObjectStore store, boolean records)
             throws IOException {
         Keys keys = new Keys(node.clusterId());
-        return lookAt(topics, job, id -> PartitionCheck.run(store, keys, id, () -> pointer(id), records));
+        return lookAt(topics, job, id -> PartitionCheck.run(store, keys, storedAs(id), () -> pointer(id), records));
     }
 
     /** The live broker with the lowest id among those for which the store works, or else that have found it. */

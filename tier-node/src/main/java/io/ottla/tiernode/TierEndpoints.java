@@ -11,6 +11,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.limits.AuditLog;
 import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
+import io.ottla.tier.work.BackupSettings;
 import io.ottla.web.Caller;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -72,6 +73,10 @@ final class TierEndpoints {
                         .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
                 Endpoint.post("/tier/flushes", "Begin a flush", this::flush)
                         .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/undeletions", "List the kept topics, or bring one back", call -> kept(call, false))
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
+                Endpoint.post("/tier/erasures", "Erase a kept topic, or show the plan", call -> kept(call, true))
+                        .needs(Right.to(AclOperation.ALTER, call -> AclResource.CLUSTER)),
                 // The ACLs that a restore brings back must not hide its end from its caller.
                 Endpoint.get("/tier/jobs/{id}", "Show a job's lines", this::lines)
                         .needs(Right.NONE));
@@ -81,8 +86,8 @@ final class TierEndpoints {
         Optional<String> topic = topic(call);
         if (topic.isEmpty()) {
             call.rights().require(AclOperation.DESCRIBE, AclResource.CLUSTER);
-        } else if (context.tieredTopics(topic).isEmpty()) {
-            return now(new TierStatus(null, List.of(), List.of()));
+        } else if (context.tieredTopics(topic).isEmpty() && !new BackupRows(context).exist(topic)) {
+            return now(new TierStatus(null, List.of(), List.of(), null));
         }
         boolean seesCluster = call.rights().may(AclOperation.DESCRIBE, AclResource.CLUSTER);
         return statuses.collect(topic)
@@ -92,7 +97,15 @@ final class TierEndpoints {
                         all.partitions().stream()
                                 .filter(row -> sees(call, row.topic()))
                                 .map(row -> seesCluster ? row : row.withoutReason())
-                                .toList())));
+                                .toList(),
+                        Optional.ofNullable(all.backup())
+                                .map(backup -> new TierStatus.Backup(
+                                        backup.wholeMs(),
+                                        backup.topics().stream()
+                                                .filter(row -> sees(call, row.topic()))
+                                                .map(row -> seesCluster ? row : row.withoutDetails())
+                                                .toList()))
+                                .orElse(null))));
     }
 
     private static boolean sees(Call call, String topic) {
@@ -113,8 +126,11 @@ final class TierEndpoints {
 
     private Optional<String> tieredTopic(Call call) {
         Optional<String> topic = topic(call);
-        if (topic.isPresent() && context.tieredTopics(topic).isEmpty()) {
-            throw HttpError.of(409, "Topic " + topic.get() + " is not tiered");
+        if (topic.isPresent() && context.storedTopics(topic).isEmpty()) {
+            throw HttpError.of(
+                    409,
+                    "Topic " + topic.get()
+                            + (context.backsUp() ? " is neither tiered nor backed up" : " is not tiered"));
         }
         return topic;
     }
@@ -139,6 +155,7 @@ final class TierEndpoints {
                 ? new InPlaceRestore(context, statuses, topic, flag(call, "accept_loss"))
                 : from.<Job.Work>map(id -> new ClusterRestore(
                                 context,
+                                statuses,
                                 id,
                                 topic,
                                 flag(call, "take_over"),
@@ -177,6 +194,25 @@ final class TierEndpoints {
         StoreRepair.Wish wish = new StoreRepair.Wish(
                 topic, from, folder, flag(call, "records"), flag(call, "accept_loss"), flag(call, "last_round"));
         return begin(call, flag(call, "execute"), context.broker().nodeId(), new StoreRepair(context, statuses, wish));
+    }
+
+    private CompletionStage<HttpResponse> kept(Call call, boolean erases) {
+        boolean execute = flag(call, "execute");
+        if (call.query("topic").isEmpty() && (execute || erases)) {
+            throw HttpError.of(400, "The query parameter topic is missing");
+        }
+        call.query("as")
+                .filter(name -> !Topic.isValid(name) || BackupSettings.isState(name))
+                .ifPresent(name -> {
+                    throw HttpError.of(400, "No topic may be named '" + name + "'");
+                });
+        KeptCopies kept = new KeptCopies(context, statuses, call.query("topic"), call.query("copy"));
+        Job.Work work = erases ? kept::erase : kept.undeletion(call.query("as"), flag(call, "accept_loss"));
+        return begin(
+                call,
+                execute,
+                execute ? context.image().controllerId() : context.broker().nodeId(),
+                work);
     }
 
     private CompletionStage<HttpResponse> flush(Call call) {
@@ -230,7 +266,7 @@ final class TierEndpoints {
     private static void audit(Call call) {
         AuditLog.Change change =
                 new AuditLog.Change("BeginTierJob", call.request().getUri().path());
-        Stream.of("topic", "from", "in_place", "accept_loss")
+        Stream.of("topic", "from", "in_place", "accept_loss", "as", "copy")
                 .forEach(name -> call.query(name).ifPresent(value -> change.with(name, value)));
         AuditLog.made(new AuditLog.Author(Caller.principal(call.caller()), "tiered storage"), change);
     }

@@ -5,20 +5,64 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.ottla.tier.state.Blockage;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What is where, in the whole cluster.
  *
  * @param problem why no topic can be tiered
+ * @param backup null unless the backup is on, or a topic is being loaded
  */
-public record TierStatus(@Nullable String problem, List<BrokerRow> brokers, List<PartitionRow> partitions) {
+public record TierStatus(
+        @Nullable String problem,
+        List<BrokerRow> brokers,
+        List<PartitionRow> partitions,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Backup backup) {
     /** The JSON of the endpoints. It ignores unknown fields, which a newer node may send. */
     public static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
+
+    /** What holds the backup or the load of each topic up, by its name. */
+    Map<String, String> backupProblems() {
+        Map<String, String> problems = new HashMap<>();
+        for (TopicRow row : backup == null ? List.<TopicRow>of() : backup.topics()) {
+            Optional.ofNullable(row.problem()).ifPresent(text -> problems.put(row.topic(), text));
+        }
+        return problems;
+    }
+
+    /**
+     * The backup.
+     *
+     * @param wholeMs the store has all records from before this wall time; null if a partition was never whole, or its leader does not answer
+     */
+    public record Backup(@Nullable Long wholeMs, List<TopicRow> topics) {}
+
+    /**
+     * A topic in the backup.
+     *
+     * @param copy {@code clear}, {@code encrypted}, {@code tiered}, {@code left_out} or {@code lacks_key}
+     * @param loading how many of its partitions have yet to take their records from the store
+     */
+    public record TopicRow(
+            String topic,
+            String copy,
+            long storeBytes,
+            @Nullable Long wholeMs,
+            int loading,
+            @Nullable String problem) {
+
+        /** Problems name buckets and paths. */
+        TopicRow withoutDetails() {
+            return new TopicRow(topic, copy, storeBytes, wholeMs, loading, problem == null ? null : "ask an operator");
+        }
+    }
 
     /** A broker, and what keeps it from the store. */
     public record BrokerRow(

@@ -4,10 +4,12 @@ import static io.ottla.clients.KafkaResults.result;
 
 import io.ottla.actors.controller.AlterTiers;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TieredTopic;
+import io.ottla.limits.Capability;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.restore.FoundPartition;
@@ -17,7 +19,10 @@ import io.ottla.tier.restore.Restorer;
 import io.ottla.tier.restore.SideBySide;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -40,9 +45,24 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
 
     /** Whether the cluster has the topic's records afterwards, or would have them. */
     boolean restore(FoundTopic topic, boolean takeOver, Shortfall shortfall, RestorePoint point) throws IOException {
+        return restore(topic, takeOver, shortfall, point, UnaryOperator.identity());
+    }
+
+    /** The same; {@code amend} changes what the controller is asked for. */
+    boolean restore(
+            FoundTopic topic,
+            boolean takesOver,
+            Shortfall shortfall,
+            RestorePoint point,
+            UnaryOperator<TierChange.Restore> amend)
+            throws IOException {
+        boolean takeOver = takesOver && !topic.isBackup();
         Optional<TopicImage> existing = context.image().topics().topic(topic.name());
         if (existing.isPresent()) {
             return acceptExisting(topic, existing.get(), takeOver);
+        }
+        if (topic.isBackup() && !canLoad(topic, shortfall)) {
+            return false;
         }
         if (!topic.incomplete().isEmpty()) {
             topic.incomplete().forEach(one -> notes(topic.name(), one));
@@ -62,18 +82,22 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         MetadataImage image = context.image();
         int wanted = topic.newest().topic().replicationFactor();
         int replicas = Math.min(wanted, image.brokers().size());
-        if (job.executes && !ask("topic", topic.name(), topic.restore(takeOver, replicas))) {
+        if (job.executes && !ask("topic", topic.name(), amend.apply(topic.restore(takeOver, replicas)))) {
             return false;
         }
-        long offsets = topic.partitions().stream()
-                .mapToLong(one -> one.pointer().next() - one.pointer().start())
-                .sum();
+
         job.changed(
                 "topic",
                 topic.name(),
-                Job.count(topic.partitions().size(), "partition") + ", " + Job.count(offsets, "offset")
+                Job.count(topic.partitions().size(), "partition") + ", " + Job.count(topic.offsets(), "offset")
                         + (takeOver ? "; this cluster owns its objects" : ""));
-        job.note("topic", topic.name(), "it is whole up to " + point.wholeUntil(topic) + "; later records may be lost");
+        Instant whole = point.wholeUntil(topic);
+        job.note(
+                "topic",
+                topic.name(),
+                whole.toEpochMilli() <= 0 && topic.isBackup()
+                        ? "its first copy was unfinished, so its newer records are lost"
+                        : "it is whole up to " + whole + "; later records may be lost");
         if (!topic.needs().isEmpty()) {
             job.note("topic", topic.name(), "it also needs the folders " + String.join(", ", topic.needs()));
         }
@@ -86,6 +110,31 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         }
         topic.partitions().forEach(one -> notes(topic.name(), one));
         return true;
+    }
+
+    /** Whether the leaders could load all of a backup's copy. If not, the job is told why. */
+    private boolean canLoad(FoundTopic topic, Shortfall shortfall) {
+        String keyId = topic.newest().topic().backup().orElseThrow().keyId();
+        List<FoundPartition> damaged = topic.partitions().stream()
+                .filter(one -> one.state() == FoundPartition.State.DAMAGED)
+                .toList();
+        if (!context.image().allows(Capability.BACKUP)) {
+            job.fail("topic", topic.name(), TierSwitch.BACKUP_LEVEL_TOO_LOW);
+        } else if (!keyId.isEmpty() && !keyId.equals(context.backup().keyId())) {
+            shortfall.tellOfKey(job, "topic", topic.name(), context.backup());
+        } else if (!damaged.isEmpty()) {
+            damaged.forEach(one ->
+                    one.notes().forEach(note -> job.fail("partition", topic.name() + "-" + one.partition(), note)));
+            job.fail(
+                    "topic",
+                    topic.name(),
+                    "it is not created. Complete the copy of the store, or give the lost offsets up with 'ottla tier repair --from "
+                            + Keys.clusterOf(topic.folder()) + " --folder " + topic.folder() + " --topic "
+                            + topic.name() + "'");
+        } else {
+            return true;
+        }
+        return false;
     }
 
     /** Tells the job if another cluster has taken the topic over (safety rule D2). Returns whether the work may go on. */
@@ -122,6 +171,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                 .getOrDefault("retention.ms", "-1")
                 .strip());
         if (retentionMs >= 0
+                && !"compact".equals(topic.newest().topic().settings().get("cleanup.policy"))
                 && context.broker().clock().millis() - topic.newest().writtenMs() > retentionMs) {
             job.note(
                     "topic",
@@ -157,7 +207,13 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
                             + " --config remote.storage.enable=true', then run the command again");
             return false;
         }
-        if (!owned && !continues(existing, tiered, topic)) {
+        boolean loaded = context.image()
+                .tiers()
+                .backup(existing.id())
+                .origin()
+                .filter(origin -> origin.folder().equals(topic.folder()))
+                .isPresent();
+        if (topic.isBackup() ? !loaded : !owned && !continues(existing, tiered, topic)) {
             job.fail(
                     "topic",
                     topic.name(),
@@ -168,6 +224,7 @@ record TopicRestore(TierContext context, Job job, ObjectStore store) {
         for (FoundPartition one : topic.partitions()) {
             TopicIdPartition id = new TopicIdPartition(existing.id(), one.partition(), topic.name());
             if (one.state() == FoundPartition.State.DAMAGED
+                    && !loaded
                     && !PartitionCheck.run(store, own, id, () -> context.pointer(id), false)
                             .faults()
                             .isEmpty()) {

@@ -75,7 +75,13 @@ class RestorePointTest {
                 }
                 for (int job = 0; job < JOBS; job++) {
                     writer.add(new StatePart.Tiered(
-                            "out" + job, output(job), List.of(0L), List.of(0L), List.of(), List.of(done[job])));
+                            "out" + job,
+                            output(job),
+                            List.of(0L),
+                            List.of(0L),
+                            List.of(),
+                            List.of(done[job]),
+                            Optional.empty()));
                 }
             }
 

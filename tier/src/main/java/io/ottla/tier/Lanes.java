@@ -46,9 +46,9 @@ final class Lanes implements AutoCloseable {
     int threads(Lane lane) {
         return switch (lane) {
             case BINDING -> 1;
-            case COPY, PIECES -> settings.get().getInt("remote.log.manager.copier.thread.pool.size");
+            case COPY, PIECES, BACKUP -> settings.get().getInt("remote.log.manager.copier.thread.pool.size");
             case DELETE -> settings.get().getInt("remote.log.manager.expiration.thread.pool.size");
-            case READ -> settings.get().getInt("remote.log.reader.threads");
+            case READ, LOAD -> settings.get().getInt("remote.log.reader.threads");
             case READ_AHEAD -> AHEAD_PER_READER * threads(Lane.READ);
             case REBUILD -> settings.get().getInt("remote.log.manager.follower.thread.pool.size");
             case ADMIN -> ADMIN_THREADS;

@@ -5,6 +5,7 @@ import io.ottla.actors.config.TierSettings;
 import io.ottla.tier.store.DirectoryStore;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
+import io.ottla.tier.work.BackupSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -29,6 +30,7 @@ public final class StoreUrl {
     /** Whether the settings mention tiered storage, rightly or not. */
     static boolean isMentioned(BrokerSettings settings) {
         return settings.getBoolean(TierSettings.SYSTEM_ENABLE)
+                || settings.getBoolean(BackupSettings.ENABLE)
                 || !text(settings).isEmpty();
     }
 

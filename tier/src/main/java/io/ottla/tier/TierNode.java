@@ -6,6 +6,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.health.Warnings;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.node.extension.CoordinationContext;
+import io.ottla.actors.partition.Tiering;
 import io.ottla.actors.time.Uptime;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
@@ -17,6 +18,7 @@ import io.ottla.tier.read.CacheFolder;
 import io.ottla.tier.read.Comparison;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Loader;
 import io.ottla.tier.read.TierReader;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.store.Reasons;
@@ -96,6 +98,23 @@ final class TierNode implements AutoCloseable {
     CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
         return forRebuild(indexes ->
                 new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
+    }
+
+    CompletableFuture<Tiering.Loaded> load(TierPointer load, long offset) {
+        CompletableFuture<Tiering.Loaded> result = new CompletableFuture<>();
+        lanes.execute(Lane.LOAD, () -> {
+            try {
+                if (!result.isDone()) {
+                    result.complete(new Loader(
+                                    binding.forReads(Priority.OPERATOR),
+                                    worker.backupSettings().key())
+                            .load(load, offset));
+                }
+            } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+                result.completeExceptionally(new IOException(Reasons.of(failure), failure));
+            }
+        });
+        return result;
     }
 
     private interface Question<T> {

@@ -84,6 +84,11 @@ public final class Tiers implements Tiering, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Loaded> load(TierPointer load, long offset) {
+        return started().load(load, offset);
+    }
+
+    @Override
     public void advance(TopicIdPartition partition, int leaderEpoch, long start) {
         started().host.tell(new TierActor.Advance(partition, leaderEpoch, start));
     }

@@ -1,7 +1,10 @@
 package io.ottla.actors.controller;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.ottla.actors.metadata.security.ScramKeys;
+import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import java.util.List;
 import java.util.Objects;
@@ -22,11 +25,31 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierChange.ReportOutage.class, name = "outage"),
     @JsonSubTypes.Type(value = TierChange.TakeOver.class, name = "take-over"),
     @JsonSubTypes.Type(value = TierChange.Repair.class, name = "repair"),
-    @JsonSubTypes.Type(value = TierChange.GiveWay.class, name = "give-way")
+    @JsonSubTypes.Type(value = TierChange.GiveWay.class, name = "give-way"),
+    @JsonSubTypes.Type(value = TierChange.SwitchCopy.class, name = "copy"),
+    @JsonSubTypes.Type(value = TierChange.Loaded.class, name = "loaded"),
+    @JsonSubTypes.Type(value = TierChange.Erase.class, name = "erase"),
+    @JsonSubTypes.Type(value = TierChange.RestoreUser.class, name = "user")
 })
 public sealed interface TierChange {
-    /** Commits a leader's round, on top of the version before it (safety rule T1). */
-    record Publish(Uuid topicId, int partition, int leaderEpoch, TierPointer round) implements TierChange {}
+    /**
+     * Commits a leader's round, on top of the version before it (safety rule T1).
+     *
+     * @param copy present for a round of the backup
+     */
+    record Publish(
+            Uuid topicId,
+            int partition,
+            int leaderEpoch,
+            TierPointer round,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Uuid> copy)
+            implements TierChange {
+
+        /** Of a tiered topic. */
+        public Publish(Uuid topicId, int partition, int leaderEpoch, TierPointer round) {
+            this(topicId, partition, leaderEpoch, round, Optional.empty());
+        }
+    }
 
     /** Raises the log start, for a leader. */
     record Advance(Uuid topicId, int partition, int leaderEpoch, long start) implements TierChange {}
@@ -41,25 +64,42 @@ public sealed interface TierChange {
     record RemoveTombstone(Uuid topicId) implements TierChange {}
 
     /**
-     * Creates a tiered topic from manifests of another cluster.
+     * Creates a topic from manifests. One that is not tiered loads their records onto the disks.
      *
      * @param pointers one for each partition
      * @param highestEpoch the greatest leader epoch in the manifests
      * @param adopted the topic folders to take over
      * @param origin the topic folders that it comes from
+     * @param kept the kept tombstone that has the manifests, if they are this cluster's
+     * @param mirror present if it is to be a paused mirror
      */
     record Restore(
             Controller.NewTopic topic,
             List<TierPointer> pointers,
             int highestEpoch,
             List<String> adopted,
-            List<String> origin)
+            List<String> origin,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Uuid> kept,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mirror> mirror)
             implements TierChange {
         /** Versions before 0.4.0 send no origin. */
         public Restore {
             origin = Objects.requireNonNullElse(origin, List.of());
         }
+
+        /** The same from a kept tombstone. A tiered topic takes these folders over. */
+        public Restore ofKept(Uuid id, List<String> folders) {
+            return new Restore(topic, pointers, highestEpoch, folders, origin, Optional.of(id), mirror);
+        }
+
+        /** The same up to these pointers, and as a paused mirror if there is one. */
+        public Restore as(List<TierPointer> ends, Optional<Mirror> paused) {
+            return new Restore(topic, ends, highestEpoch, adopted, origin, kept, paused);
+        }
     }
+
+    /** What a restored mirror follows. It had all that its source had at {@code syncedAtMs}. */
+    record Mirror(String link, Uuid sourceTopicId, long syncedAtMs) {}
 
     /** Skips the ids and epochs that the metadata has forgotten, as a recovery does (safety rule D1). From level 5. */
     record SkipAhead(long nowMs) implements TierChange {}
@@ -79,4 +119,22 @@ public sealed interface TierChange {
 
     /** Says that a leader has not served in this epoch, because it needs the store for that and cannot use it. From level 4. */
     record GiveWay(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
+
+    /**
+     * Gives a topic another copy or none, if it still has the copy {@code from}. That one is kept. From level 5.
+     *
+     * @param leaderEpoch in which the asking broker leads the partition; empty for an operator's command
+     */
+    record SwitchCopy(
+            Uuid topicId, int partition, Optional<Integer> leaderEpoch, Optional<Copy> from, Optional<Copy> to)
+            implements TierChange {}
+
+    /** Says that the replicas in sync have what a partition was to load. From level 5. */
+    record Loaded(Uuid topicId, int partition, int leaderEpoch) implements TierChange {}
+
+    /** Lets the objects of a kept tombstone go. From level 5. */
+    record Erase(Uuid id) implements TierChange {}
+
+    /** Adds a SCRAM credential, unless the user has one for this mechanism. From level 5. */
+    record RestoreUser(String name, String mechanism, ScramKeys keys) implements TierChange {}
 }

@@ -66,10 +66,15 @@ public final class LinkSecrets {
      * @throws io.ottla.actors.config.SettingsException if a reference cannot be resolved
      */
     public static Map<String, String> reveal(MetadataImage image, String link, BrokerSettings node) {
+        return resolve(asGiven(image, link), node);
+    }
+
+    /** A link's settings in clear, with their references unresolved. */
+    public static Map<String, String> asGiven(MetadataImage image, String link) {
         Map<String, String> clear = new HashMap<>();
         image.config(Links.resource(link))
                 .forEach((name, value) -> clear.put(name, isSecret(name) ? decrypt(image, value) : value));
-        return resolve(clear, node);
+        return clear;
     }
 
     /** Resolves the references in the security settings, as {@link #reveal} does. */

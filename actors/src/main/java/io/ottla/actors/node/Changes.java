@@ -61,6 +61,8 @@ record Changes(List<Uuid> deleted, Set<Uuid> touched, Set<String> configured, bo
         for (TierEvent event : changed.changes()) {
             if (event instanceof TierEvent.PointerMoved moved && isHere.test(moved.topicId(), moved.partition())) {
                 topics.add(moved.topicId());
+            } else if (event instanceof TierEvent.LoadChanged load && isHere.test(load.topicId(), load.partition())) {
+                topics.add(load.topicId());
             }
         }
         return topics;

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -74,6 +75,7 @@ final class LocalReplicas {
         int toldPartitionEpoch = -1;
         boolean mirrored;
         TierPointer tier = TierPointer.NONE;
+        Optional<TierPointer> load = Optional.empty();
 
         Replica(PartitionHandle handle, boolean withoutLog) {
             this.handle = handle;
@@ -314,18 +316,20 @@ final class LocalReplicas {
                     replica = null;
                 }
                 TierPointer tier = image.tiers().topic(topic.id()).pointer(partition.partition());
+                Optional<TierPointer> load = image.tiers().backup(topic.id()).load(partition.partition());
                 if (replica == null) {
                     // Computed once for the topic, because the settings are the most expensive part of a new replica.
                     settings = settings == null ? settings(image, topic) : settings;
-                    replica = spawn(topic, partition, with(settings, tier));
+                    replica = spawn(topic, partition, with(settings, tier, load));
                     ofTopic.put(partition.partition(), replica);
-                } else if (replica.mirrored != mirrored || !replica.tier.equals(tier)) {
+                } else if (replica.mirrored != mirrored || !replica.tier.equals(tier) || !replica.load.equals(load)) {
                     // Send the settings before the role: a new leader must know the tier pointer that its predecessors
                     // have committed.
                     settings = settings == null ? settings(image, topic) : settings;
-                    replica.handle.tell(new Partition.Configure(with(settings, tier)));
+                    replica.handle.tell(new Partition.Configure(with(settings, tier, load)));
                 }
                 replica.tier = tier;
+                replica.load = load;
                 replica.mirrored = mirrored;
                 tellRole(replica, topic, partition);
             } else {
@@ -399,11 +403,13 @@ final class LocalReplicas {
         PartitionActor.Settings settings = settings(image, topic);
         byTopic.getOrDefault(topic.id(), Map.of())
                 .values()
-                .forEach(replica -> replica.handle.tell(new Partition.Configure(with(settings, replica.tier))));
+                .forEach(replica ->
+                        replica.handle.tell(new Partition.Configure(with(settings, replica.tier, replica.load))));
     }
 
-    private static PartitionActor.Settings with(PartitionActor.Settings ofTopic, TierPointer tier) {
-        return new PartitionActor.Settings(ofTopic.log(), ofTopic.rules(), tier);
+    private static PartitionActor.Settings with(
+            PartitionActor.Settings ofTopic, TierPointer tier, Optional<TierPointer> load) {
+        return new PartitionActor.Settings(ofTopic.log(), ofTopic.rules(), tier, load);
     }
 
     private PartitionActor.Settings settings(MetadataImage image, TopicImage topic) {

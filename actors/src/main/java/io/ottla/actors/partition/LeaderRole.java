@@ -21,7 +21,7 @@ abstract class LeaderRole extends OnlineReplica {
 
     /** Starts the role that the metadata asks for, once the log continues tiered storage (safety rule T7). */
     static Role start(Replica replica, ReplicaLog log, Partition.Lead lead) {
-        return log.isTiered()
+        return log.isTiered() || log.load().isPresent()
                 ? Offline.ifDiskFails(replica, log, () -> Rebuilding.beforeLeading(replica, log, lead))
                 : startAligned(replica, log, lead);
     }

@@ -71,6 +71,7 @@ public final class Partition {
                     Deletions.Overdue,
                     LeaderRole.Retry,
                     Rebuilding.HandedOver,
+                    Rebuilding.LoadAnswered,
                     Rebuilding.Overdue,
                     Rebuilding.Resume,
                     Offline.OpenAgain,

@@ -19,6 +19,7 @@ import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -205,8 +206,13 @@ public final class PartitionActor {
         }
     }
 
-    /** The settings of a topic and its brokers, as far as a replica needs them, and the partition's pointer into tiered storage. */
-    public record Settings(LogConfig log, ReplicationRules rules, TierPointer tier) {
+    /** The settings of a topic and its brokers, as far as a replica needs them, the partition's pointer into tiered storage, and what it has yet to load from a backup. */
+    public record Settings(LogConfig log, ReplicationRules rules, TierPointer tier, Optional<TierPointer> load) {
+        /** The settings of a partition that has nothing to load. */
+        public Settings(LogConfig log, ReplicationRules rules, TierPointer tier) {
+            this(log, rules, tier, Optional.empty());
+        }
+
         /** The settings of a partition that has nothing in tiered storage. */
         public Settings(LogConfig log, ReplicationRules rules) {
             this(log, rules, TierPointer.NONE);

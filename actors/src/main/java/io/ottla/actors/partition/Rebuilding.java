@@ -8,6 +8,7 @@ import io.ottla.actors.partition.state.TierAlignment.Need;
 import io.ottla.actors.reply.Stages;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * A replica that aligns its log with tiered storage before it leads or follows. Readers see a follower meanwhile, and writers are
+ * A replica that aligns its log with tiered storage before it leads or follows, or loads a backup before it leads. Readers see a follower meanwhile, and writers are
  * refused. {@link TierAlignment} makes the decisions.
  */
 final class Rebuilding extends OnlineReplica {
@@ -36,7 +37,7 @@ final class Rebuilding extends OnlineReplica {
     private final Partition.Command role;
     private final int leaderEpoch;
     private final long toldLeast;
-    private @Nullable CompletableFuture<Answer> request;
+    private @Nullable CompletableFuture<?> request;
     private int requests;
     private boolean pausing;
 
@@ -47,6 +48,11 @@ final class Rebuilding extends OnlineReplica {
     record HandedOver(
             CompletableFuture<Answer> request,
             int history,
+            @Nullable Throwable failure) implements Partition.Internal {}
+
+    /** The store has answered a request for batches of a backup, or has failed to. */
+    record LoadAnswered(
+            CompletableFuture<Tiering.Loaded> request,
             @Nullable Throwable failure) implements Partition.Internal {}
 
     /** The request to the store with this number has timed out. */
@@ -80,6 +86,8 @@ final class Rebuilding extends OnlineReplica {
     Role handle(Partition.Command command) {
         if (command instanceof HandedOver answer) {
             return onHandedOver(answer);
+        } else if (command instanceof LoadAnswered answer) {
+            return onLoadAnswered(answer);
         } else if (command instanceof Overdue overdue) {
             return onOverdue(overdue);
         } else if (command instanceof Resume resume) {
@@ -112,7 +120,22 @@ final class Rebuilding extends OnlineReplica {
         return told && (need == Need.NOTHING || need == Need.SHORTCUT) ? Need.REBUILD : need;
     }
 
+    private Optional<TierPointer> dueLoad() {
+        return role instanceof Partition.Lead lead ? log.tiered().dueLoad(lead) : Optional.empty();
+    }
+
     private Role proceed() {
+        log.load()
+                .filter(load -> role instanceof Partition.Lead && log.view().logEndOffset() < load.start())
+                .ifPresent(load -> log.restartAt(load.start()));
+        Optional<TierPointer> load = dueLoad();
+        if (load.isPresent()) {
+            publish();
+            if (request == null && !pausing) {
+                askFor(load.get());
+            }
+            return this;
+        }
         Need need = need();
         if (need == Need.RESTART) {
             log.restartAt(log.tier().start());
@@ -145,6 +168,33 @@ final class Rebuilding extends OnlineReplica {
             difference.cancel(false);
             replica.host().tell(new HandedOver(asked, tier.history(), failure));
         });
+    }
+
+    private void askFor(TierPointer load) {
+        CompletableFuture<Tiering.Loaded> asked =
+                replica.replication().tiering().load(load, log.view().logEndOffset());
+        request = asked;
+        var unused = asked.whenComplete((answer, failure) -> replica.host().tell(new LoadAnswered(asked, failure)));
+    }
+
+    private Role onLoadAnswered(LoadAnswered answer) {
+        if (answer.request() != request) {
+            return this;
+        }
+        request = null;
+        Optional<TierPointer> load = dueLoad();
+        Throwable failure = answer.failure();
+        Optional<String> fault = failure != null
+                ? Optional.of(String.valueOf(Stages.unwrap(failure).getMessage()))
+                : load.flatMap(due -> log.tiered()
+                        .load((Partition.Lead) role, due, answer.request().join()));
+        log.flushes().startIfDue();
+        if (fault.isPresent()) {
+            return pause(fault.get());
+        }
+        replica.handle().work().rebuild().succeeded();
+        replica.wanted().rebuilt();
+        return proceed();
     }
 
     private Role onOverdue(Overdue overdue) {
@@ -202,7 +252,10 @@ final class Rebuilding extends OnlineReplica {
 
     private Role pause(String reason) {
         String waiting = role instanceof Partition.Lead ? "cannot lead" : "cannot follow";
-        replica.handle().work().rebuild().failed(waiting + " until its log continues tiered storage: " + reason);
+        String until = log.load().isPresent()
+                ? " until it has loaded its backup: "
+                : " until its log continues tiered storage: ";
+        replica.handle().work().rebuild().failed(waiting + until + reason);
         pausing = true;
         publish();
         replica.host().tellAfter(replica.wanted().nextRebuildPauseMs(), new Resume(this));
@@ -262,7 +315,7 @@ final class Rebuilding extends OnlineReplica {
     }
 
     private void giveUpRequest() {
-        CompletableFuture<Answer> asked = request;
+        CompletableFuture<?> asked = request;
         request = null;
         if (asked != null) {
             asked.cancel(false);

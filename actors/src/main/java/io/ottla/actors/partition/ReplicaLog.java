@@ -383,6 +383,11 @@ final class ReplicaLog implements MirrorLog {
         return settings.tier();
     }
 
+    /** What the partition has yet to load from a backup. */
+    Optional<TierPointer> load() {
+        return settings.load();
+    }
+
     boolean inTransaction(long producerId, short epoch) {
         return log.inTransaction(producerId, epoch);
     }

@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.marker.MarkerBatch;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
@@ -12,8 +13,11 @@ import io.ottla.storage.Handover;
 import io.ottla.storage.RemoteLog;
 import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendResult;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** The changes by which a replica's log continues tiered storage (safety rules T5 to T9). {@link TierAlignment} makes the decisions. */
 final class TieredLog {
@@ -120,6 +124,34 @@ final class TieredLog {
                 || TierAlignment.markers(log.producers(), atEnd).stream()
                         .allMatch(end -> log.appendMarker(MarkerBatch.of(end, replica.nowMs()), epoch)
                                 instanceof AppendResult.Appended);
+    }
+
+    /** What a new leader must still take from a backup: records, or the markers of the transactions that are open at its end. */
+    Optional<TierPointer> dueLoad(Partition.Lead lead) {
+        return log.load()
+                .filter(load -> log.view().logEndOffset() < load.next()
+                        || (endsOwnTransactions(lead) && TierAlignment.hasOpenBelow(log.producers(), load.end())));
+    }
+
+    /** Appends what was read of a backup, or ends its transactions. Returns why that has failed. */
+    Optional<String> load(Partition.Lead lead, TierPointer load, Tiering.Loaded loaded) {
+        if (log.view().logEndOffset() >= load.end()) {
+            return endTransactions(lead, new Handover(load.end(), List.of(), ByteBuffer.allocate(0), loaded.aborted()))
+                    ? Optional.empty()
+                    : Optional.of(WorkWatch.DISK_FULL);
+        }
+        AppendResult result = log.appendFromLeader(
+                MemoryRecords.readableRecords(loaded.batches()),
+                lead.partition().leaderEpoch());
+        // The first batch may begin below the start.
+        log.updateHighWatermark(load.start());
+        log.followLogStart(load.start());
+        if (result instanceof AppendResult.Rejected rejected) {
+            return Optional.of(rejected.message());
+        }
+        return result instanceof AppendResult.Appended taken && taken.bytes() > 0
+                ? Optional.empty()
+                : Optional.of("the log takes none of its batches");
     }
 
     /** Raises a new leader's high watermark, and so its log start, to what the pointer shows as committed. */

@@ -4,6 +4,9 @@ import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
+import io.ottla.storage.producer.AbortedTransaction;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
@@ -46,6 +49,18 @@ public interface Tiering {
 
     /** Finds the first offset at which the log and the store have different records. Completing the future cancels the attempt. */
     CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log);
+
+    /**
+     * Some batches of a backup.
+     *
+     * @param aborted the aborted transactions that began before the end of the load and touch these batches
+     */
+    record Loaded(ByteBuffer batches, List<AbortedTransaction> aborted) {}
+
+    /** Reads the next batches of a load, from the one with this offset on. At the load's end there are none, and the last ones' transactions. */
+    default CompletableFuture<Loaded> load(TierPointer load, long offset) {
+        return CompletableFuture.failedFuture(new IllegalStateException("this node has no store"));
+    }
 
     /** Asks the controller to raise the log start, for as long as this node leads in the epoch. The new pointer arrives with the metadata. */
     void advance(TopicIdPartition partition, int leaderEpoch, long start);

@@ -144,6 +144,7 @@ class LevelsTest {
                 "the origin of a restored topic, and new leader epochs after `tier restore --in-place`";
             case LINK_WATCH ->
                 "a link's [accepted losses](reference/links.md#after-a-promote), skipped gaps and deadlines of promotes";
+            case BACKUP -> "the [backup](backup.md)";
             case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";
         };
     }

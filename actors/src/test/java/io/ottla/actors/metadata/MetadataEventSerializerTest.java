@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.actors.metadata.MirroredPartition.End;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierEvent;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.actors.metadata.tier.Tombstone;
+import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.actors.remote.Cbor;
 import io.ottla.actors.remote.NodeAddress;
 import java.io.IOException;
@@ -116,7 +119,14 @@ class MetadataEventSerializerTest {
                                         new TierTotals(2, 1L << 33, 5, 20, 100, 4),
                                         Optional.of(15L),
                                         1L << 41)),
-                        new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of(), Map.of()),
+                        new TierEvent.TombstoneLeft(new Uuid(3, 4), List.of(), Map.of(), Optional.empty()),
+                        new TierEvent.TombstoneLeft(
+                                new Uuid(3, 4), List.of(), Map.of(), Optional.of(Tombstone.Kept.DELETED)),
+                        new TierEvent.BackupChanged(
+                                new Uuid(1, 2),
+                                Optional.of(new Copy(new Uuid(5, 6), "00ff")),
+                                Optional.of(new TopicBackup.Origin("old/topic", 9))),
+                        new TierEvent.LoadChanged(new Uuid(1, 2), 4, Optional.of(TierPointer.NONE)),
                         new TierEvent.TombstoneRemoved(new Uuid(3, 4)))),
                 new MetadataEvent.LeaderEpochRaised(new Uuid(1, 2), List.of(0, 1), 65_536),
                 new MetadataEvent.ProducerIdsAllocated(Long.MAX_VALUE));

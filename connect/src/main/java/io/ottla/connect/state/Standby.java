@@ -42,7 +42,7 @@ public record Standby(boolean mirrored, boolean failedOver, long ownFrom, boolea
         }
         return failedOver && placement.lastUse() < ownFrom
                 ? Optional.of(
-                        "a link has copied the connectors from another cluster; stop them there, then run 'ottla connect start'")
+                        "a link or a restore has copied the connectors from another cluster; stop them there, then run 'ottla connect start'")
                 : Optional.empty();
     }
 }

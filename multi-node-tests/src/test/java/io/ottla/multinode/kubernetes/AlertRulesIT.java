@@ -78,6 +78,7 @@ class AlertRulesIT {
                 ottla_mirror_left_behind_records{} 1+0x40
                 ottla_tier_lag_seconds{} 1801+0x40
                 ottla_tier_unstored_seconds{} 7201+0x40
+                ottla_backup_lag_seconds{} 3601+0x40
                 ottla_tier_blocked_partitions{reason="damaged",} 1+0x40
                 ottla_balance_unmet{goal="racks",} 1+0x40
                 ottla_certificate_expiry_timestamp_seconds{role="presented",use="http",} 86400+0x40

@@ -94,6 +94,13 @@ class ChartValuesIT {
 
     @Test
     void oneValueMakesTheClusterDurable() {
+        assertThat(template("backup: {url: 's3://bucket/ottla', keySecret: backup}")
+                        .output())
+                .contains(
+                        "ottla.backup.enable=true\n",
+                        "ottla.tier.url=s3://bucket/ottla\n",
+                        "ottla.backup.key=${dir:/etc/ottla/secrets/backup:key}\n",
+                        "mountPath: /etc/ottla/secrets/backup");
         assertThat(template("durable: true").output()).contains("log.flush.interval.messages=1\n");
         assertThat(template("{}").output()).doesNotContain("log.flush");
     }

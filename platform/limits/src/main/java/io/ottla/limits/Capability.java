@@ -61,7 +61,9 @@ public enum Capability {
     /** A link stores the deadlines of promotes and how far it has compared promoted topics. Its keeper can accept single gaps. */
     LINK_WATCH(5),
     /** A share partition sends its coordinator only what has changed, and stores which records were only released. */
-    SHARE_STATE_CHANGES(5);
+    SHARE_STATE_CHANGES(5),
+    /** The backup: copies of topics, kept tombstones, loads onto the disks, and saved users, settings and links. */
+    BACKUP(5);
 
     private final int level;
 

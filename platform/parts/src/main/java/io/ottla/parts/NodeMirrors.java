@@ -40,7 +40,7 @@ public interface NodeMirrors {
      */
     long generation(String topic);
 
-    /** The offset up to which a link has copied the first partition of a topic that has failed over; 0 for any other topic. */
+    /** The offset up to which a link or a restore has copied the first partition of a topic that has failed over; 0 for any other topic. */
     long mirroredTo(String topic);
 
     /** The mirrored partitions that this node leads. */

@@ -1,9 +1,11 @@
 package io.ottla.server.parts;
 
 import io.ottla.actors.metadata.Links;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.MirroredPartition;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.actors.mirror.LinkDescriptions;
 import io.ottla.actors.mirror.LinkPolicy;
 import io.ottla.actors.mirror.LinkSecrets;
@@ -71,12 +73,21 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
 
     @Override
     public long generation(String topic) {
-        return broker.metadata()
+        long ofLink = broker.metadata()
                 .image()
                 .topics()
                 .topic(topic)
                 .map(Links::generation)
                 .orElse(0L);
+        return ofLink == 0 && origin(topic).isPresent() ? -1 : ofLink;
+    }
+
+    /** A topic that was restored from a backup is another cluster's, as one is after a failover. */
+    private Optional<TopicBackup.Origin> origin(String topic) {
+        MetadataImage image = broker.metadata().image();
+        return image.topics()
+                .topic(topic)
+                .flatMap(found -> image.tiers().backup(found.id()).origin());
     }
 
     @Override
@@ -88,6 +99,7 @@ record BrokerMirrors(Broker broker) implements NodeMirrors {
                 .flatMap(TopicImage::mirror)
                 .flatMap(mirror -> mirror.partition(0).end())
                 .map(MirroredPartition.End::offset)
+                .or(() -> origin(topic).map(TopicBackup.Origin::firstEnd))
                 .orElse(0L);
     }
 

@@ -27,7 +27,9 @@ final class StoreStats {
         List<StoreTraffic.Count> fetches = those(traffic, "get", Priority.READ, Priority.READ_AHEAD);
         Map<String, TierStats.Sums> topics = new HashMap<>();
         Map<String, Long> blocked = new TreeMap<>();
-        Stream.of(Blockage.Reason.values()).forEach(reason -> blocked.put(reason.label(), 0L));
+        Stream.of(Blockage.Reason.values())
+                .filter(reason -> reason != Blockage.Reason.SETTINGS)
+                .forEach(reason -> blocked.put(reason.label(), 0L));
         for (PartitionStatus led : work.partitions()) {
             TierTotals totals = tiers.topic(led.id().topicId())
                     .pointer(led.id().partition())
@@ -65,7 +67,8 @@ final class StoreStats {
                         .map(one -> new TierStats.Requests(one.operation(), one.status(), one.requests(), one.nanos()))
                         .toList(),
                 new TierStats.Cache(cache.bytes(), cache.hits(), cache.misses()),
-                work.sweptBytes());
+                work.sweptBytes(),
+                work.backup().lagMs());
     }
 
     private static List<StoreTraffic.Count> those(

@@ -36,11 +36,18 @@ class HelpExamplesTest {
 
     /** The node lacks what these commands act on. Its refusal shows that they have reached it. */
     private static final Map<String, String> REFUSALS = Map.of(
-            "partition move", "node 2 is not a running broker",
-            "partition (throttle|cancel)", "is being moved",
-            "mirror link reverse", "no such link",
-            "connect (?!list).*", "Connector orders-sink not found",
-            "streams (describe|stop)", "word-count is not running");
+            "partition move",
+            "node 2 is not a running broker",
+            "partition (throttle|cancel)",
+            "is being moved",
+            "mirror link reverse",
+            "no such link",
+            "tier (undelete|erase)",
+            "keeps no such copy",
+            "connect (?!list).*",
+            "Connector orders-sink not found",
+            "streams (describe|stop)",
+            "word-count is not running");
 
     @TempDir
     static Path folder;

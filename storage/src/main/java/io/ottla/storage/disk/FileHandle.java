@@ -1,6 +1,7 @@
 package io.ottla.storage.disk;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,6 +24,11 @@ public final class FileHandle {
     public FileHandle(FileHandles handles, Path path) {
         this.handles = handles;
         this.path = path;
+    }
+
+    /** A channel of the caller's own, for reading. */
+    public FileChannel openAside(Path known) throws IOException {
+        return handles.disk().open(known, Disk.Mode.READ);
     }
 
     public Path path() {

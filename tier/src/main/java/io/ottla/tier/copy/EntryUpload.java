@@ -1,11 +1,11 @@
 package io.ottla.tier.copy;
 
 import io.ottla.storage.BatchRange;
-import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
 import io.ottla.storage.SegmentExport;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.producer.AbortedTransaction;
+import io.ottla.tier.format.BackupKey;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Summary;
@@ -28,28 +28,33 @@ import java.util.function.Function;
 final class EntryUpload {
     private static final int PIECES_AT_ONCE = 4;
 
-    private final LogView view;
     private final Uploads uploads;
     private final Sizes sizes;
     private final Executor pieceThreads;
     private final Function<byte[], String> stems;
 
     /** {@code stems} gives the stem for an entry's summary. */
-    EntryUpload(LogView view, Uploads uploads, Sizes sizes, Executor pieceThreads, Function<byte[], String> stems) {
-        this.view = view;
+    EntryUpload(Uploads uploads, Sizes sizes, Executor pieceThreads, Function<byte[], String> stems) {
         this.uploads = uploads;
         this.sizes = sizes;
         this.pieceThreads = pieceThreads;
         this.stems = stems;
     }
 
-    /** Copies from the batch that holds this offset on. Empty if compaction has left no batch there. */
-    Optional<Entry> run(LocalSegment segment, long from) throws IOException {
-        Optional<SegmentExport> opened = view.tiered().orElseThrow().export(Math.max(from, segment.baseOffset()));
-        try (SegmentExport export = opened.orElseThrow(ProgressListener.Voided::new)) {
+    /**
+     * What is copied.
+     *
+     * @param from the first offset that the entry answers for
+     * @param writtenMs stands for timestamps if the records have none
+     */
+    record Part(LogView view, SegmentExport export, long from, long writtenMs, Optional<BackupKey> key) {}
+
+    /** Copies the part, and closes its export. Empty if compaction has left no batch there. */
+    Optional<Entry> run(Part part) throws IOException {
+        try (SegmentExport export = part.export()) {
             try {
                 List<BatchRange> ranges = export.scan(sizes.chunkBytes());
-                return ranges.isEmpty() ? Optional.empty() : Optional.of(copy(export, ranges, segment, from));
+                return ranges.isEmpty() ? Optional.empty() : Optional.of(copy(part, ranges));
             } catch (IOException | StorageException failure) {
                 if (export.isOutdated()) {
                     throw new ProgressListener.Voided();
@@ -59,18 +64,39 @@ final class EntryUpload {
         }
     }
 
-    private Entry copy(SegmentExport export, List<BatchRange> ranges, LocalSegment segment, long from)
-            throws IOException {
-        long first = Math.min(from, ranges.get(0).firstOffset());
+    private Entry copy(Part part, List<BatchRange> ranges) throws IOException {
+        SegmentExport export = part.export();
+        long first = Math.min(part.from(), ranges.get(0).firstOffset());
         long next = ranges.get(ranges.size() - 1).nextOffset();
         List<AbortedTransaction> aborted =
-                view.abortedTransactions(first, next).orElseThrow(ProgressListener.Voided::new);
+                part.view().abortedTransactions(first, next).orElseThrow(ProgressListener.Voided::new);
         ByteBuffer snapshot = export.producers().orElseThrow(ProgressListener.Voided::new);
         byte[] producers = new byte[snapshot.remaining()];
         snapshot.get(producers);
+        Optional<SealedChunks> sealed = part.key().map(key -> new SealedChunks(export, key, BackupKey.drawSalt()));
         List<Summary.Chunk> chunks = new ArrayList<>();
-        List<Content> pieces = cut(export, ranges, chunks);
-        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers));
+        List<Content> pieces = new ArrayList<>();
+        for (List<BatchRange> piece : cut(ranges)) {
+            long position = 0;
+            for (BatchRange range : piece) {
+                BatchRange stored = sealed.isPresent() ? sealed.get().stored(range) : range;
+                chunks.add(new Summary.Chunk(
+                        pieces.size(),
+                        new BatchRange(
+                                range.firstOffset(),
+                                range.nextOffset(),
+                                position,
+                                stored.bytes(),
+                                range.maxTimestampMs(),
+                                stored.checksum())));
+                position += stored.bytes();
+            }
+            pieces.add(
+                    sealed.isPresent()
+                            ? sealed.get().piece(piece)
+                            : new Piece(export, piece.get(0).position(), position));
+        }
+        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt)));
         String stem = stems.apply(summary);
         putAll(stem, pieces);
         if (export.isOutdated()) {
@@ -84,35 +110,24 @@ final class EntryUpload {
                 next,
                 pieces.stream().mapToLong(Content::length).sum(),
                 maxTimestampMs,
-                maxTimestampMs >= 0 ? maxTimestampMs : segment.writtenMs(),
+                maxTimestampMs >= 0 ? maxTimestampMs : part.writtenMs(),
                 stem,
                 pieces.size(),
                 TierCodec.checksum(summary));
     }
 
-    /** Groups the ranges into pieces, and adds each to the chunks with its position in its piece. */
-    private List<Content> cut(SegmentExport export, List<BatchRange> ranges, List<Summary.Chunk> chunks) {
-        List<Content> pieces = new ArrayList<>();
-        long start = ranges.get(0).position();
+    /** Groups the ranges into pieces. */
+    private List<List<BatchRange>> cut(List<BatchRange> ranges) {
+        List<List<BatchRange>> pieces = new ArrayList<>();
         long bytes = 0;
         for (BatchRange range : ranges) {
-            if (bytes > 0 && bytes + range.bytes() > sizes.pieceBytes()) {
-                pieces.add(new Piece(export, start, bytes));
-                start = range.position();
+            if (pieces.isEmpty() || bytes + range.bytes() > sizes.pieceBytes()) {
+                pieces.add(new ArrayList<>());
                 bytes = 0;
             }
-            chunks.add(new Summary.Chunk(
-                    pieces.size(),
-                    new BatchRange(
-                            range.firstOffset(),
-                            range.nextOffset(),
-                            bytes,
-                            range.bytes(),
-                            range.maxTimestampMs(),
-                            range.checksum())));
+            pieces.get(pieces.size() - 1).add(range);
             bytes += range.bytes();
         }
-        pieces.add(new Piece(export, start, bytes));
         return pieces;
     }
 

@@ -9,6 +9,7 @@ import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
 import io.ottla.tier.format.PageName;
 import io.ottla.tier.format.Span;
+import io.ottla.tier.format.TopicFacts;
 import io.ottla.tier.read.Catalog;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Expiry;
@@ -75,6 +76,21 @@ final class ManifestDraft {
         });
     }
 
+    /** Raises the start. */
+    void startAt(long offset) {
+        start = Math.max(start, offset);
+    }
+
+    /** Drops all entries, so that the next one begins at the start. */
+    void beginAnew() throws IOException {
+        cutAt(start);
+    }
+
+    /** The topic as the predecessor has it. */
+    Optional<TopicFacts> topicBefore() {
+        return before.map(catalog -> catalog.manifest().topic());
+    }
+
     /** Drops the entries that reach above a mirror's cut. */
     void cutAt(long offset) throws IOException {
         visit(span -> span.nextOffset() > offset && span.nextOffset() > start, this::drop);
@@ -130,18 +146,9 @@ final class ManifestDraft {
         pages.add(page);
     }
 
-    Manifest build(Round.Task task) {
+    Manifest build(Round.Task task, Optional<Long> wholeMs) {
         return new Manifest(
-                task.topic(),
-                task.nowMs(),
-                start,
-                end,
-                epochs,
-                pages,
-                entries,
-                task.adopted(),
-                task.origin(),
-                task.log().map(Round.Source::wholeMs));
+                task.topic(), task.nowMs(), start, end, epochs, pages, entries, task.adopted(), task.origin(), wholeMs);
     }
 
     private boolean drop(Entry entry) {

@@ -31,10 +31,12 @@ final class Named {
         if (pointer.manifest().isEmpty()) {
             return named;
         }
-        long oldest = named.add(
-                pointer.manifest().get().key(),
-                indexes.catalog(pointer.manifest().get()),
-                0);
+        Catalog own = indexes.catalog(pointer.manifest().get());
+        long oldest = named.add(pointer.manifest().get().key(), own, 0);
+        if (own.manifest().topic().backup().isPresent()) {
+            // A backup is never the only copy, and its leader makes it anew if it is damaged.
+            return named;
+        }
         Named committed = new Named();
         committed.stamps = named.stamps;
         // Switching off and a mirror's cut give up what older manifests name.

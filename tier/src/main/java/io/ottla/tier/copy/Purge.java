@@ -1,6 +1,7 @@
 package io.ottla.tier.copy;
 
 import io.ottla.tier.format.Keys;
+import io.ottla.tier.format.Retirement;
 import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.Content;
@@ -132,7 +133,7 @@ public final class Purge {
                         || Keys.sweptAtMs(folder, object.key()).isPresent()) {
                     return;
                 }
-                if (taken.isPresent() && !taken.get().covers(object.key())) {
+                if (taken.isPresent() && !taken.get().covers(object.key()) && !Retirement.isKey(object.key())) {
                     kept.increment();
                 } else if (some.size() < KEYS_AT_ONCE) {
                     some.add(object);

@@ -3,9 +3,9 @@ package io.ottla.tier.copy;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
+import io.ottla.storage.SegmentExport;
 import io.ottla.storage.TieredView;
 import io.ottla.storage.config.LogConfig;
-import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
@@ -36,7 +36,7 @@ public final class Round {
      * @param folder the partition's folder
      * @param adopted the topic folders of other clusters that the topic owns
      * @param origin the topic folders that it was restored from
-     * @param log empty for the round that completes a mirror's cut
+     * @param log empty for the round that completes a mirror's cut, and for a backup
      */
     public record Task(
             String folder,
@@ -95,11 +95,10 @@ public final class Round {
         this.kept = kept;
     }
 
-    /** Does the round. */
+    /** Does the round of a tiered partition. */
     public Result run() throws IOException {
         TierPointer pointer = task.pointer();
-        kept.begin(pointer.version() + 1);
-        ManifestDraft draft = new ManifestDraft(indexes, pointer);
+        ManifestDraft draft = begin();
         if (pointer.cut().isPresent()) {
             draft.cutAt(pointer.cut().get());
         } else if (task.log().isPresent()) {
@@ -107,29 +106,50 @@ public final class Round {
             draft.expire(log.config(), pointer.totals().bytes(), log.localBytes(), task.nowMs());
             copy(log, draft);
         }
+        return finish(draft, task.log().map(Source::wholeMs));
+    }
+
+    /** Does the round of a backup. It puts one piece at a time, so that it takes no thread from tiered topics. */
+    public Result backUp(BackupSource source) throws IOException {
+        ManifestDraft draft = begin();
+        source.fill(draft, upload(Runnable::run), task);
+        return finish(draft, Optional.of(source.marks().wholeMs(draft.next())));
+    }
+
+    private ManifestDraft begin() throws IOException {
+        kept.begin(task.pointer().version() + 1);
+        return new ManifestDraft(indexes, task.pointer());
+    }
+
+    private Result finish(ManifestDraft draft, Optional<Long> wholeMs) throws IOException {
         draft.dropDeleted();
         int pageEntries = tools.sizes().pageEntries();
         for (Optional<Page> page = draft.takePage(pageEntries); page.isPresent(); page = draft.takePage(pageEntries)) {
             String key = Keys.page(Keys.stem(task.folder(), stamp()));
             draft.addPage(PageName.of(page.get(), key, TierCodec.checksum(uploads.put(key, page.get()))));
         }
-        Manifest manifest = draft.build(task);
+        Manifest manifest = draft.build(task, wholeMs);
         String key = Keys.manifest(task.folder(), stamp());
         Catalog written = indexes.catalog(key, uploads.put(key, manifest), manifest);
         return draft.result(written.pointer());
     }
 
-    private void copy(Source log, ManifestDraft draft) throws IOException {
-        EntryUpload upload = new EntryUpload(
-                log.view(),
+    private EntryUpload upload(Executor pieceThreads) {
+        return new EntryUpload(
                 uploads,
                 tools.sizes(),
-                tools.pieceThreads(),
+                pieceThreads,
                 summary -> kept.stemOf(summary, () -> Keys.stem(task.folder(), stamp())));
+    }
+
+    private void copy(Source log, ManifestDraft draft) throws IOException {
+        EntryUpload upload = upload(tools.pieceThreads());
         TieredView tiered = log.view().tiered().orElseThrow();
         for (LocalSegment segment : log.due()) {
-            Optional<Entry> entry = upload.run(segment, draft.next());
-            entry.ifPresent(one -> draft.add(one, tiered.epochs(one.firstOffset(), one.nextOffset())));
+            SegmentExport export = tiered.export(Math.max(draft.next(), segment.baseOffset()))
+                    .orElseThrow(ProgressListener.Voided::new);
+            upload.run(new EntryUpload.Part(log.view(), export, draft.next(), segment.writtenMs(), Optional.empty()))
+                    .ifPresent(one -> draft.add(one, tiered.epochs(one.firstOffset(), one.nextOffset())));
         }
     }
 

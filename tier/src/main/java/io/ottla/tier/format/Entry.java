@@ -20,6 +20,11 @@ public record Entry(
         int pieces,
         int checksum)
         implements Span {
+    /** The same with another time for retention. */
+    public Entry withNewestMs(long timeMs) {
+        return new Entry(firstOffset, nextOffset, bytes, maxTimestampMs, timeMs, stem, pieces, checksum);
+    }
+
     /** All its objects. */
     public List<String> keys() {
         List<String> keys = new ArrayList<>();

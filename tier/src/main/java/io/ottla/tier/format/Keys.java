@@ -12,6 +12,7 @@ import org.apache.kafka.common.Uuid;
  * CLUSTER/store-ID                    binds the store to the cluster
  * CLUSTER/TOPIC/deleted               marks the folder of a deleted topic
  * CLUSTER/TOPIC/swept-MS              since when that marker is all there is
+ * CLUSTER/TOPIC/retired/WHY-MS        since when the backup only keeps the folder
  * CLUSTER/TOPIC/taken-over            what another cluster owns of the folder
  * CLUSTER/TOPIC/P/m/STAMP             a manifest
  * CLUSTER/TOPIC/P/d/STAMP.N.log       a piece of an entry: whole batches, as on disk

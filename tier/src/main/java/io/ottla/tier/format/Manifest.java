@@ -52,6 +52,11 @@ public record Manifest(
         this(topic, writtenMs, start, end, epochs, pages, entries, adopted, List.of(), Optional.empty());
     }
 
+    /** The same of a topic with other facts. */
+    public Manifest of(TopicFacts other) {
+        return new Manifest(other, writtenMs, start, end, epochs, pages, entries, adopted, origin, wholeMs);
+    }
+
     /** A time before which it lacks no record. Without {@link #wholeMs} that is the time of its last record. */
     public long wholeUntilMs() {
         return wholeMs.orElseGet(() -> entries.isEmpty()

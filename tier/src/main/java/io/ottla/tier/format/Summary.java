@@ -1,23 +1,35 @@
 package io.ottla.tier.format;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.ottla.storage.BatchRange;
 import io.ottla.storage.producer.AbortedTransaction;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The index of an entry.
  *
  * @param chunks in the order of their offsets
  * @param aborted every aborted transaction that touches the entry, also one whose marker comes later
- * @param producers a producer snapshot at the entry's end
+ * @param producers a producer snapshot at the entry's end; empty in a backup
+ * @param salt present if each chunk is encrypted, with its first offset as the number. Sizes and checksums are then of the encrypted bytes
  */
 @SuppressWarnings("ArrayRecordComponent") // a stored record carries bytes; nobody compares them
-public record Summary(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
+public record Summary(
+        List<Chunk> chunks,
+        List<AbortedTransaction> aborted,
+        byte[] producers,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> salt) {
     public Summary {
         chunks = List.copyOf(chunks);
         aborted = List.copyOf(aborted);
         Objects.requireNonNull(producers);
+    }
+
+    /** Of an entry in clear. */
+    public Summary(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
+        this(chunks, aborted, producers, Optional.empty());
     }
 
     /** The unit that is loaded and verified. Its position counts from the start of its piece. */

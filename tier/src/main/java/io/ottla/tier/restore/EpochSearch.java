@@ -60,6 +60,10 @@ final class EpochSearch {
 
     private Ends inEntry(Entry entry) throws IOException {
         Summary summary = indexes.summary(entry);
+        if (summary.salt().isPresent()) {
+            // A load takes the epochs from the batches, and needs none in the manifest.
+            return new Ends(RecordBatch.NO_PARTITION_LEADER_EPOCH, RecordBatch.NO_PARTITION_LEADER_EPOCH);
+        }
         return search(summary.chunks().size(), index -> inChunk(Chunks.of(entry, summary, index, 0, Long.MAX_VALUE)));
     }
 

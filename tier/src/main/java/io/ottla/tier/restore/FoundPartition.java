@@ -89,6 +89,21 @@ public record FoundPartition(
         return new FoundPartition(partition, pointer, head, highestEpoch, needs, notes, state);
     }
 
+    FoundPartition below(long offset) {
+        long end = Math.min(pointer.end(), Math.max(pointer.start(), offset));
+        TierPointer cut = new TierPointer(
+                pointer.version(),
+                pointer.history(),
+                pointer.manifest(),
+                pointer.start(),
+                end,
+                pointer.lastEpoch(),
+                pointer.totals(),
+                pointer.cut(),
+                end);
+        return new FoundPartition(partition, cut, manifest, highestEpoch, needs, notes, state);
+    }
+
     private record Choice(Manifest manifest, TierPointer pointer, List<String> faults, Set<String> needs) {
         FoundPartition found(int partition, Survey survey, List<String> notes) {
             State state = faults.isEmpty() ? State.WHOLE : State.DAMAGED;

@@ -2,8 +2,10 @@ package io.ottla.tier.restore;
 
 import io.ottla.actors.controller.Controller;
 import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.Retirement;
 import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.format.TierCodec;
 import io.ottla.tier.format.TopicFacts;
@@ -13,7 +15,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 
 /**
  * What the store has of one topic.
@@ -23,13 +27,40 @@ import java.util.stream.Stream;
  * @param partitions partition n at index n
  * @param adopted the topic folders that it has taken over
  * @param mark says that a cluster has taken it over
+ * @param retired says that its cluster only kept it
  */
 public record FoundTopic(
         String folder,
         Manifest newest,
         List<FoundPartition> partitions,
         List<String> adopted,
-        Optional<TakeOver> mark) {
+        Optional<TakeOver> mark,
+        Optional<Retirement> retired) {
+
+    /** Whether it is the copy of a topic that was not tiered. A restore loads that onto the disks. */
+    public boolean isBackup() {
+        return newest.topic().backup().isPresent();
+    }
+
+    /** The id that the topic had. */
+    public Uuid topicId() {
+        return newest.topic()
+                .backup()
+                .map(TopicFacts.Backup::topicId)
+                .orElseGet(() -> Uuid.fromString(folder.substring(folder.lastIndexOf('/') + 1)));
+    }
+
+    /** A time before which its manifests lack no record. */
+    long wholeUntilMs() {
+        return partitions.stream()
+                .mapToLong(one -> one.manifest()
+                        .filter(any -> one.state() == FoundPartition.State.WHOLE)
+                        .map(Manifest::wholeUntilMs)
+                        .orElse(-1L))
+                .min()
+                .orElse(-1);
+    }
+
     /** The topic's name. */
     public String name() {
         return newest.topic().name();
@@ -40,6 +71,18 @@ public record FoundTopic(
         return partitions.stream()
                 .filter(one -> one.state() == FoundPartition.State.INCOMPLETE)
                 .toList();
+    }
+
+    /** That of partition n at index n. */
+    public List<TierPointer> pointers() {
+        return partitions.stream().map(FoundPartition::pointer).toList();
+    }
+
+    /** How many offsets it has. */
+    public long offsets() {
+        return partitions.stream()
+                .mapToLong(one -> one.pointer().next() - one.pointer().start())
+                .sum();
     }
 
     /** The first offset that the store lacks of partition n at index n. */
@@ -64,10 +107,39 @@ public record FoundTopic(
         TopicFacts facts = newest.topic();
         return new TierChange.Restore(
                 new Controller.NewTopic(name(), partitions.size(), replicas, Map.of(), facts.settings()),
-                partitions.stream().map(FoundPartition::pointer).toList(),
+                pointers(),
                 partitions.stream().mapToInt(FoundPartition::highestEpoch).max().orElse(0),
                 takeOver ? folders() : List.of(),
-                origin());
+                origin(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** The same records under another name, and with these settings instead of its own. */
+    public FoundTopic as(String name, Map<String, String> changed) {
+        TopicFacts was = newest.topic();
+        Map<String, String> settings = new TreeMap<>(was.settings());
+        settings.putAll(changed);
+        return new FoundTopic(
+                folder,
+                newest.of(new TopicFacts(name, was.partitions(), was.replicationFactor(), settings, was.backup())),
+                partitions,
+                adopted,
+                mark,
+                retired);
+    }
+
+    /** The same without the records from these offsets on; that of partition n at index n. */
+    public FoundTopic below(List<Long> ends) {
+        return new FoundTopic(
+                folder,
+                newest,
+                partitions.stream()
+                        .map(one -> one.partition() < ends.size() ? one.below(ends.get(one.partition())) : one)
+                        .toList(),
+                adopted,
+                mark,
+                retired);
     }
 
     /** Its folder, and those that it has taken over. */
@@ -82,7 +154,8 @@ public record FoundTopic(
                 newest,
                 partitions,
                 Stream.concat(adopted.stream(), more.stream()).distinct().toList(),
-                mark);
+                mark,
+                retired);
     }
 
     /** The topic folders that have its records, besides its own. */

@@ -5,6 +5,7 @@ import io.ottla.storage.BatchRange;
 import io.ottla.storage.EpochStart;
 import io.ottla.storage.producer.ProducerStates;
 import io.ottla.tier.copy.Sizes;
+import io.ottla.tier.format.EmptyBatch;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
@@ -18,14 +19,11 @@ import io.ottla.tier.read.Indexes;
 import io.ottla.tier.store.Content;
 import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
-import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
@@ -97,21 +95,7 @@ public record RepairedManifest(ObjectStore store, RepairPlan.Rebuild plan, LongS
                 .mapToInt(EpochStart::epoch)
                 .max()
                 .orElse(RecordBatch.NO_PARTITION_LEADER_EPOCH);
-        ByteBuffer batch = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
-        DefaultRecordBatch.writeEmptyHeader(
-                batch,
-                RecordBatch.MAGIC_VALUE_V2,
-                RecordBatch.NO_PRODUCER_ID,
-                RecordBatch.NO_PRODUCER_EPOCH,
-                RecordBatch.NO_SEQUENCE,
-                base,
-                last,
-                epoch,
-                TimestampType.CREATE_TIME,
-                RecordBatch.NO_TIMESTAMP,
-                false,
-                false);
-        return batch.array();
+        return EmptyBatch.of(base, last, epoch);
     }
 
     private byte[] put(String key, Record value) throws IOException {

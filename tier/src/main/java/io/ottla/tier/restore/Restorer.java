@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.tier.copy.Purge;
 import io.ottla.tier.format.Keys;
 import io.ottla.tier.format.Manifest;
+import io.ottla.tier.format.Retirement;
 import io.ottla.tier.format.TakeOver;
 import io.ottla.tier.read.IndexCache;
 import io.ottla.tier.read.Indexes;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 
 /** Finds what a store holds, with no help from the metadata. */
 public final class Restorer {
@@ -110,6 +113,26 @@ public final class Restorer {
 
     /** The same as {@link #topics(Keys, Predicate)}, from these folders. */
     public List<FoundTopic> topics(List<String> folders, Predicate<String> wanted) throws IOException {
+        return bestOf(all(folders, wanted).stream()
+                .filter(one -> one.retired().isEmpty())
+                .toList());
+    }
+
+    /** One for each name. Of the copies of one topic, that which is whole for the longest counts. */
+    public List<FoundTopic> bestOf(List<FoundTopic> found) {
+        Map<Uuid, FoundTopic> byId = new LinkedHashMap<>();
+        found.forEach(topic -> byId.merge(topic.topicId(), topic, (one, other) -> {
+            boolean first = one.wholeUntilMs() >= other.wholeUntilMs();
+            passedOver.accept((first ? other : one).folder(), "the store has a better copy of " + one.name());
+            return first ? one : other;
+        }));
+        Map<String, FoundTopic> byName = new TreeMap<>();
+        byId.values().forEach(topic -> byName.merge(topic.name(), topic, this::newer));
+        return List.copyOf(byName.values());
+    }
+
+    /** The topics in these folders, also those that are only kept. */
+    public List<FoundTopic> all(List<String> folders, Predicate<String> wanted) throws IOException {
         List<Begun> begun = looks.all(undeleted(folders), folder -> begin(folder, wanted)).stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -120,17 +143,20 @@ public final class Restorer {
         for (int index = 0; index < rest.size(); index++) {
             rest.get(index).getKey().found().put(rest.get(index).getValue(), seen.get(index));
         }
-        Map<String, FoundTopic> byName = new TreeMap<>();
+        List<FoundTopic> topics = new ArrayList<>();
         for (Begun one : begun) {
-            topic(one.folder(), one.found(), one.mark())
-                    .ifPresent(topic -> byName.merge(topic.name(), topic, this::newer));
+            topic(one).ifPresent(topics::add);
         }
-        return List.copyOf(byName.values());
+        return topics;
     }
 
     /** A topic folder of which enough partitions were seen to know its name. */
     private record Begun(
-            String folder, Map<Integer, FoundPartition> found, List<Integer> unseen, Optional<TakeOver> mark) {}
+            String folder,
+            Map<Integer, FoundPartition> found,
+            List<Integer> unseen,
+            Optional<TakeOver> mark,
+            Optional<Retirement> retired) {}
 
     /** Empty if the folder's topic is not wanted. */
     private Optional<Begun> begin(String folder, Predicate<String> wanted) throws IOException {
@@ -147,7 +173,8 @@ public final class Restorer {
         }
         return named.filter(one -> !wanted.test(one.topic().name())).isPresent()
                 ? Optional.empty()
-                : Optional.of(new Begun(folder, found, List.copyOf(numbers), mark(folder)));
+                : Optional.of(
+                        new Begun(folder, found, List.copyOf(numbers), mark(folder), Retirement.of(store, folder)));
     }
 
     /** Who has taken a topic's folder over, and what. A damaged mark says neither, and stops no restore. */
@@ -170,11 +197,13 @@ public final class Restorer {
         return first ? one : other;
     }
 
-    private Optional<FoundTopic> topic(String folder, Map<Integer, FoundPartition> found, Optional<TakeOver> mark)
-            throws IOException {
+    private Optional<FoundTopic> topic(Begun begun) throws IOException {
+        String folder = begun.folder();
+        Map<Integer, FoundPartition> found = begun.found();
+        Optional<TakeOver> mark = begun.mark();
         List<Manifest> manifests =
                 found.values().stream().flatMap(one -> one.manifest().stream()).toList();
-        if (manifests.isEmpty()) {
+        if (manifests.isEmpty() && begun.retired().isEmpty()) {
             found.values().stream()
                     .filter(one -> one.state() == FoundPartition.State.INCOMPLETE)
                     .findFirst()
@@ -196,7 +225,7 @@ public final class Restorer {
         }
         return manifests.stream()
                 .max(Comparator.comparingLong(Manifest::writtenMs))
-                .map(newest -> new FoundTopic(folder, newest, partitions, List.of(), mark)
+                .map(newest -> new FoundTopic(folder, newest, partitions, List.of(), mark, begun.retired())
                         .owning(manifests.stream()
                                 .flatMap(one -> one.adopted().stream())
                                 .toList()));

@@ -57,6 +57,11 @@ public record SavedStates(ObjectStore store, Keys keys) {
         default boolean isStored(StateIndex earlier) throws IOException {
             return true;
         }
+
+        /** How many states before that one a restore may need too. */
+        default int spareStates() {
+            return 0;
+        }
     }
 
     /** Takes the parts of a state. */
@@ -139,7 +144,8 @@ public record SavedStates(ObjectStore store, Keys keys) {
                 failure.rethrowUnlessOfObject();
             }
         }
-        return newestFirst.subList(Math.max(0, end - 1 - AWAITING_RECORDS), end);
+        return newestFirst.subList(
+                Math.max(0, end - 1 - AWAITING_RECORDS), Math.min(newestFirst.size(), end + source.spareStates()));
     }
 
     /** The states that are whole, newest first, without those of the cluster that has this store id. */
@@ -257,6 +263,15 @@ public record SavedStates(ObjectStore store, Keys keys) {
                     part -> part.tieredTopics().forEach(one -> topics.put(keys.topic(one.id()), one)));
         }
         return topics;
+    }
+
+    /** What a state has because its cluster had a backup. */
+    public Optional<StatePart.Backup> backup(Optional<StateIndex> index) throws IOException {
+        List<StatePart.Backup> found = new ArrayList<>();
+        if (index.isPresent()) {
+            visit(index.get(), StateIndex.Kind.UNTIERED_TOPICS, part -> found.addAll(part.backup()));
+        }
+        return found.stream().findFirst();
     }
 
     /** Reads the parts of one kind, in their order. */

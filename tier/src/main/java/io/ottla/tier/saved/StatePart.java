@@ -1,32 +1,45 @@
 package io.ottla.tier.saved;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.security.ScramKeys;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
-/** One object of a saved state. It has entries of one kind. Tiered topics are of the untiered ones' kind, so that 0.2.0 passes over them. */
+/** One object of a saved state. It has entries of one kind. Tiered topics and the backup's entry are of the untiered ones' kind, so that older versions pass over them. */
 public record StatePart(
         List<Group> groups,
         List<SchemaRecord> schemas,
         List<Quota> quotas,
         List<Acl> acls,
         List<String> untieredTopics,
-        List<Tiered> tieredTopics) {
+        List<Tiered> tieredTopics,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Backup> backup) {
 
     /** A part that 0.2.0 wrote has no tiered topics. */
     public StatePart {
         tieredTopics = Objects.requireNonNullElse(tieredTopics, List.of());
+        backup = Objects.requireNonNullElse(backup, List.of());
     }
 
     /**
-     * A tiered topic, where each of its partitions starts and ends in the store, and the folders that it has taken over.
+     * A topic in the store, where each of its partitions starts and ends in the store, and the folders that it has taken over.
      *
+     * @param id of its folder
+     * @param topicId present if it is not tiered, so that its copy has another id
      * @param logEnds where its logs ended after the groups' offsets were read; empty if it copies nothing, or a version before 0.4.0 saved it
      */
     public record Tiered(
-            String name, Uuid id, List<Long> starts, List<Long> ends, List<String> adopted, List<Long> logEnds) {
+            String name,
+            Uuid id,
+            List<Long> starts,
+            List<Long> ends,
+            List<String> adopted,
+            List<Long> logEnds,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Uuid> topicId) {
         public Tiered {
             logEnds = Objects.requireNonNullElse(logEnds, List.of());
         }
@@ -36,6 +49,31 @@ public record StatePart(
             return partition >= logEnds.size() || logEnds.get(partition) <= storedEnd;
         }
     }
+
+    /**
+     * What only a cluster with a backup saves.
+     *
+     * @param open without secrets
+     * @param secrets empty without a key
+     * @param leftOut names the secrets that are not saved without a key
+     */
+    public record Backup(Settings open, List<Mirror> mirrors, Optional<Sealed> secrets, List<String> leftOut) {}
+
+    /** The dynamic settings of brokers, of client metrics and of links, and the users. */
+    public record Settings(List<Setting> settings, List<User> users) {}
+
+    /** One dynamic setting. A link is a resource of the type TOPIC. */
+    public record Setting(ConfigResource resource, String name, String value) {}
+
+    /** One SCRAM credential. */
+    public record User(String name, String mechanism, ScramKeys keys) {}
+
+    /** Encrypted {@link Settings}. */
+    @SuppressWarnings("ArrayRecordComponent") // a stored record carries bytes; nobody compares them
+    public record Sealed(String keyId, String salt, byte[] bytes) {}
+
+    /** A topic that follows a link, and had all that its source had at this wall time. */
+    public record Mirror(Uuid topicId, String link, Uuid sourceTopicId, long syncedAtMs) {}
 
     /** Offsets and settings of a group. The offsets of a share group are its start offsets. */
     public record Group(String name, boolean share, List<Offset> offsets, Map<String, String> settings) {

@@ -31,6 +31,7 @@ public final class StateWriter {
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
+                new ArrayList<>(),
                 new ArrayList<>());
     }
 
@@ -65,6 +66,11 @@ public final class StateWriter {
         roomFor(StateIndex.Kind.UNTIERED_TOPICS, topic.toString().length())
                 .tieredTopics()
                 .add(topic);
+    }
+
+    /** Adds what only a backup has. */
+    public void add(StatePart.Backup backup) throws IOException {
+        roomFor(StateIndex.Kind.UNTIERED_TOPICS, 0).backup().add(backup);
     }
 
     /** Adds the name of a topic whose records are not in the store. */

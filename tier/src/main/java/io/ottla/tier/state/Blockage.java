@@ -17,7 +17,9 @@ public record Blockage(Blockage.Reason reason, String text, long sinceMs) {
         /** The store does not fit the journal (safety rule T13). */
         AHEAD(0),
         /** A local segment or an object in the store is damaged. */
-        DAMAGED(0);
+        DAMAGED(0),
+        /** The brokers' settings for the backup differ. A change of them takes effect within ten minutes. */
+        SETTINGS(15 * 60_000);
 
         private final long patienceMs;
 

@@ -4,6 +4,7 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.tier.Tombstone;
 import io.ottla.tier.copy.Purge;
+import io.ottla.tier.format.Retirement;
 import io.ottla.tier.read.Indexes;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.store.Priority;
@@ -11,13 +12,16 @@ import io.ottla.tier.store.Reasons;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
@@ -40,6 +44,9 @@ final class Janitor {
     private final Set<Uuid> purging = new HashSet<>();
     /** The deleted topics whose purge has been put off once. */
     private final Set<Uuid> doubted = new HashSet<>();
+
+    /** Since when the store has kept each kept tombstone, by the wall clock. */
+    private final Map<Uuid, Long> keptSinceMs = new HashMap<>();
 
     private final LongAdder sweptBytes = new LongAdder();
     private int jobs;
@@ -115,9 +122,10 @@ final class Janitor {
         }
         MetadataImage image = host.image();
         doubted.retainAll(image.tiers().tombstones().keySet());
+        keptSinceMs.keySet().retainAll(image.tiers().tombstones().keySet());
         image.tiers().tombstones().forEach((topicId, tombstone) -> {
-            if (jobs < MAX_JOBS && isChosen(image, topicId.hashCode()) && purging.add(topicId)) {
-                purge(topicId, tombstone);
+            if (jobs < MAX_JOBS && isChosen(image, topicId.hashCode()) && !purging.contains(topicId)) {
+                tombstone.kept().ifPresentOrElse(why -> keep(image, topicId, why), () -> purge(topicId, tombstone));
             }
         });
         if (nowMs >= lateWritesDueMs) {
@@ -157,7 +165,36 @@ final class Janitor {
                 () -> dropped.add(due));
     }
 
+    /** Notes in the store since when a folder is only kept, and gives it up when its time is over (safety rule T4). */
+    private void keep(MetadataImage image, Uuid id, Tombstone.Kept why) {
+        Long sinceMs = keptSinceMs.get(id);
+        if (sinceMs == null) {
+            String folder = shared.binding().keys().topic(id);
+            AtomicLong noted = new AtomicLong(host.wallMs());
+            purging.add(id);
+            run(
+                    indexes -> {
+                        if (indexes.otherOwner(folder).isEmpty()) {
+                            noted.set(new Retirement(why, noted.get())
+                                    .putOnce(indexes.store(), folder)
+                                    .sinceMs());
+                        }
+                        return 0;
+                    },
+                    () -> {
+                        keptSinceMs.put(id, noted.get());
+                        purging.remove(id);
+                    },
+                    () -> purging.remove(id));
+        } else if (host.wallMs() - sinceMs >= host.settings().getLong("ottla.backup.retention.ms")
+                && !image.tiers().isLoadedFrom(id)) {
+            purging.add(id);
+            shared.commits().send(new TierChange.Erase(id), accepted -> purging.remove(id));
+        }
+    }
+
     private void purge(Uuid topicId, Tombstone tombstone) {
+        purging.add(topicId);
         TopicPurge purge = new TopicPurge(shared.binding().keys().topic(topicId), tombstone);
         boolean waited = doubted.contains(topicId);
         AtomicBoolean ended = new AtomicBoolean();

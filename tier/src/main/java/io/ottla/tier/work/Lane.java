@@ -8,6 +8,10 @@ public enum Lane {
     COPY,
     /** The further pieces of a round. */
     PIECES,
+    /** Rounds of the backup. */
+    BACKUP,
+    /** Reads of a backup for a leader that loads it. */
+    LOAD,
     /** Deletions and sweeps. */
     DELETE,
     /** Loads and searches for readers. */

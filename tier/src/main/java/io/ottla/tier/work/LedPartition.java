@@ -7,37 +7,25 @@ import io.ottla.limits.Capability;
 import io.ottla.storage.LocalSegment;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
-import io.ottla.tier.copy.KeptUploads;
-import io.ottla.tier.copy.ProgressListener;
 import io.ottla.tier.copy.Round;
 import io.ottla.tier.copy.Sweep;
 import io.ottla.tier.state.Blockage;
 import io.ottla.tier.state.Expiry;
 import io.ottla.tier.state.LocalLog;
 import io.ottla.tier.state.StoreHistory;
-import io.ottla.tier.store.Priority;
-import io.ottla.tier.store.Reasons;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 
 /** The work of a partition's leader on the store, during one leader epoch and one history of its pointer. */
-final class LedPartition {
+final class LedPartition implements Rounds.Owner {
     private static final int MAX_ROUND_SEGMENTS = 64;
 
-    private static final int MAX_ABANDONED = 1_000;
     private static final long RECHECK_MS = 30_000;
-    private static final long STALL_MS = 5 * 60_000;
+
     private static final long GIVE_WAY_EVERY_MS = 10_000;
     /** The worker sees a new leadership only at a tick. */
     private static final long SEEN_WITHIN_MS = 10_000;
-
-    private static final long IDLE = -1;
 
     private final Shared shared;
     private final WorkerHost host;
@@ -49,28 +37,19 @@ final class LedPartition {
     private final Runnable lookAgain;
     private final PartitionSweeps sweeps;
 
-    /** The objects of failed rounds. They may go once another round has committed their version without them. */
-    private final Set<String> abandoned = new LinkedHashSet<>();
+    private final Rounds rounds;
 
-    private final KeptUploads kept = new KeptUploads();
-
-    private Queue<String> ofLastRound = new ConcurrentLinkedQueue<>();
     private Optional<Listing> listed = Optional.empty();
-    private Optional<Blockage> failure = Optional.empty();
+
     private long wantedStart;
     private boolean advancing;
-    private boolean working;
-    private long commitSinceMs = IDLE;
-    private long pauseMs;
-    private long retryAtMs;
+
     private long giveWayAtMs;
     private int roundSegments = MAX_ROUND_SEGMENTS;
 
     /** Sealed segments up to here hold nothing that the store lacks, although their offsets may reach above its end. */
     private long scannedTo;
 
-    private volatile long progressAtMs = IDLE;
-    private volatile boolean ended;
     private volatile PartitionStatus status;
 
     LedPartition(
@@ -84,7 +63,8 @@ final class LedPartition {
         this.lookAgain = lookAgain;
         this.giveWayAtMs = host.uptimeMs() + GIVE_WAY_EVERY_MS;
         this.folder = shared.binding().keys().partition(id);
-        this.sweeps = new PartitionSweeps(shared, janitor, id, () -> ended);
+        this.rounds = new Rounds(shared, Lane.COPY, this);
+        this.sweeps = new PartitionSweeps(shared, janitor, id, id.topicId(), rounds::hasEnded);
         this.status = new PartitionStatus(id, -1, 0, 0, 0, 0, 0, Optional.empty(), Optional.empty());
     }
 
@@ -94,7 +74,7 @@ final class LedPartition {
 
     /** Begins nothing more, and ends the work under way at its next step. */
     void end() {
-        ended = true;
+        rounds.end();
     }
 
     /** From any thread. */
@@ -104,7 +84,7 @@ final class LedPartition {
 
     /** Whether its first listing is still to come, and has not failed. */
     boolean isUnlisted() {
-        return listed.isEmpty() && failure.isEmpty();
+        return listed.isEmpty() && !rounds.hasFailed();
     }
 
     /** The replica wants this log start. */
@@ -143,7 +123,7 @@ final class LedPartition {
                 .orElse(List.of());
         boolean roundIsDue = now.pointer().cut().isPresent()
                 || (now.log().isPresent() && !now.hasGap() && (!due.isEmpty() || now.manifestIsOutdated(folder)));
-        if (!working && host.uptimeMs() >= retryAtMs && shared.keeper().isUsable()) {
+        if (rounds.isReady()) {
             if (objection.isPresent()
                     || (listed.isEmpty() && (roundIsDue || now.log().isPresent()))) {
                 list(now);
@@ -151,7 +131,7 @@ final class LedPartition {
                     && sweeps.objection().filter(StoreHistory::isOfOtherOwner).isEmpty()) {
                 round(now, due);
             } else {
-                failure = Optional.empty();
+                rounds.rest();
             }
         }
         Optional<Listing.Ahead> ahead = listed.flatMap(found -> found.ahead(now));
@@ -162,9 +142,13 @@ final class LedPartition {
         Optional<Blockage> blockage = objection
                 .map(text -> refuses ? text + "; writes are refused until then" : text)
                 .or(sweeps::objection)
-                .map(text -> continued(reasonOf(text), text))
-                .or(() -> blockage(now, roundIsDue || now.hasGap(), due.isEmpty() && !awaiting.isEmpty()))
-                .or(() -> sweeps.loss(now.pointer()).map(text -> continued(Blockage.Reason.DAMAGED, text)));
+                .map(text -> rounds.continued(reasonOf(text), text))
+                .or(() -> rounds.blockage(roundIsDue || now.hasGap()))
+                .or(() ->
+                        view.filter(log -> due.isEmpty() && !awaiting.isEmpty()).flatMap(rounds::openTransaction))
+                .or(() -> sweeps.loss(now.pointer())
+                        .map(text -> rounds.continued(
+                                Blockage.Reason.DAMAGED, text + "; put it back, or run 'ottla tier repair'")));
         status = Lags.of(status, now, awaiting, blockage, host.wallMs())
                 .dropping(ahead.flatMap(found -> view.map(found::droppedRecords)));
     }
@@ -183,7 +167,7 @@ final class LedPartition {
     private boolean trustsRetention(Optional<String> objection) {
         return listed.isPresent()
                 ? objection.map(StoreHistory::isOfLostManifest).orElse(true)
-                : failure.isPresent() || shared.keeper().trouble().isPresent();
+                : rounds.hasFailed() || shared.keeper().trouble().isPresent();
     }
 
     /** Where the log is to start. Records in a gap are given up only once the store is known not to have them. */
@@ -204,35 +188,27 @@ final class LedPartition {
             return;
         }
         advancing = true;
-        commitSinceMs = commitSinceMs == IDLE ? host.uptimeMs() : commitSinceMs;
-        shared.commits()
-                .send(new TierChange.Advance(id.topicId(), id.partition(), leaderEpoch, wantedStart), accepted -> {
-                    advancing = false;
-                    commitSinceMs = IDLE;
-                    lookAgain.run();
-                });
+        rounds.commit(
+                new TierChange.Advance(id.topicId(), id.partition(), leaderEpoch, wantedStart),
+                accepted -> advancing = false);
     }
 
     /** Safety rule T13. A leader lists at once, so that it soon refuses writes at offsets that the store has (T7). */
     private void list(Situation now) {
         Optional<Listing> earlier = listed;
-        work(
+        rounds.list(
                 indexes -> Listing.of(
                         indexes, new Sweep(indexes, folder, now::pointer, sweeps::leader).history(), now, earlier),
                 found -> {
                     listed = Optional.of(found);
-                    failure = Optional.empty();
-                    if (!ended) {
+                    if (!rounds.hasEnded()) {
                         host.storeAhead(
                                 id,
                                 found.compared()
                                         .filter(Listing.Ahead::hasMore)
                                         .map(one -> new PartitionHandle.StoreAhead(history, one.end())));
                     }
-                    working = false;
-                    boolean objects = found.objection(now).isPresent();
-                    retryAtMs = host.uptimeMs() + (objects ? RECHECK_MS : 0);
-                    lookAgain.run();
+                    return found.objection(now).isPresent() ? RECHECK_MS : 0;
                 });
     }
 
@@ -258,27 +234,25 @@ final class LedPartition {
                 now.topic().origin(),
                 source,
                 nowMs);
-        Queue<String> written = new ConcurrentLinkedQueue<>();
-        ofLastRound = written;
-        StoreBinding.Change<Round.Result> copy = indexes -> {
+        Rounds.Filling copy = round -> {
             try {
-                return new Round(task, indexes, shared.tools(), this::step, written, kept).run();
+                return round.run();
             } catch (StorageException unreadable) {
                 // After such a failure the rounds take one segment each, so the damaged one soon comes first.
                 due.stream().findFirst().ifPresent(first -> host.suspect(id, first.baseOffset()));
                 throw unreadable;
             }
         };
-        work(copy, result -> {
-            shared.keeper().worked();
-            failure = Optional.empty();
-            pauseMs = 0;
-            roundSegments = Math.min(MAX_ROUND_SEGMENTS, 2 * roundSegments);
-            written.forEach(abandoned::remove);
-            written.clear();
-            kept.clear();
-            publish(now, due, result);
-        });
+        rounds.round(
+                task,
+                copy,
+                next -> new TierChange.Publish(id.topicId(), id.partition(), leaderEpoch, next),
+                (result, abandoned) -> {
+                    roundSegments = Math.min(MAX_ROUND_SEGMENTS, 2 * roundSegments);
+                    scannedTo =
+                            due.isEmpty() ? scannedTo : due.get(due.size() - 1).nextOffset();
+                    sweeps.committed(now, result, abandoned);
+                });
     }
 
     /** A partition of which the store has nothing counts as whole only until its leader began. */
@@ -287,91 +261,19 @@ final class LedPartition {
         return Math.min(nowMs - unstoredMs, storedEnd == 0 ? beganMs : nowMs);
     }
 
-    private void publish(Situation before, List<LocalSegment> due, Round.Result result) {
-        commitSinceMs = commitSinceMs == IDLE ? host.uptimeMs() : commitSinceMs;
-        shared.commits()
-                .send(new TierChange.Publish(id.topicId(), id.partition(), leaderEpoch, result.pointer()), accepted -> {
-                    working = false;
-                    commitSinceMs = IDLE;
-                    if (accepted) {
-                        scannedTo = due.isEmpty()
-                                ? scannedTo
-                                : due.get(due.size() - 1).nextOffset();
-                        sweeps.committed(before, result, List.copyOf(abandoned));
-                    } else {
-                        retryAtMs = host.uptimeMs() + shared.keeper().nextPauseMs(0);
-                    }
-                    abandoned.clear();
-                    lookAgain.run();
-                });
+    @Override
+    public void lookAgain() {
+        lookAgain.run();
     }
 
-    private <T> void work(StoreBinding.Change<T> work, Consumer<T> done) {
-        working = true;
-        Jobs.Job<T> job = () -> {
-            try {
-                step();
-                return shared.binding().change(Priority.UPLOAD, work);
-            } finally {
-                progressAtMs = IDLE;
-            }
-        };
-        shared.jobs().run(Lane.COPY, job, done, this::failed);
+    @Override
+    public Optional<Blockage> shown() {
+        return status.blockage();
     }
 
-    private void step() throws ProgressListener.Voided {
-        progressAtMs = host.uptimeMs();
-        if (ended) {
-            throw new ProgressListener.Voided();
-        }
-    }
-
-    private void failed(Throwable cause) {
-        working = false;
-        ofLastRound.stream().limit(MAX_ABANDONED - abandoned.size()).forEach(abandoned::add);
-        ofLastRound.clear();
-        pauseMs = shared.keeper().nextPauseMs(pauseMs);
-        retryAtMs = host.uptimeMs() + pauseMs;
-        if (!(cause instanceof ProgressListener.Voided)) {
-            shared.keeper().failed(cause);
-            boolean ofStore = StoreKeeper.isOfWholeStore(cause);
-            // The next round completes what this one has begun. After damage, it commits what lies before that.
-            roundSegments = ofStore ? Math.max(1, Math.min(MAX_ROUND_SEGMENTS, kept.entries())) : 1;
-            failure = Optional.of(
-                    continued(ofStore ? Blockage.Reason.STORE : Blockage.Reason.DAMAGED, Reasons.of(cause)));
-        }
-    }
-
-    private Optional<Blockage> blockage(Situation now, boolean needsStore, boolean unstable) {
-        long nowMs = host.uptimeMs();
-        long progressMs = progressAtMs;
-        Optional<Blockage> ofStore = shared.keeper().trouble().filter(trouble -> needsStore);
-        if (ofStore.isPresent() || failure.isPresent()) {
-            return ofStore.or(() -> failure);
-        }
-        if (progressMs != IDLE && nowMs - progressMs > STALL_MS) {
-            return Optional.of(new Blockage(Blockage.Reason.STORE, "a request to the store does not end", progressMs));
-        }
-        if (commitSinceMs != IDLE && nowMs - commitSinceMs > Commits.USUAL_MS) {
-            return Optional.of(
-                    new Blockage(Blockage.Reason.CONTROLLER, "the controller does not answer", commitSinceMs));
-        }
-        return now.log()
-                .map(Situation.Log::view)
-                .filter(view -> unstable && view.lastStableOffset() < view.highWatermark())
-                .map(view -> continued(
-                        Blockage.Reason.OPEN_TRANSACTION,
-                        "a transaction is open since offset " + view.lastStableOffset()));
-    }
-
-    /** A blockage that keeps the time of the present one, if that is the same. */
-    private Blockage continued(Blockage.Reason reason, String text) {
-        long sinceMs = status.blockage()
-                .filter(present -> present.reason() == reason
-                        && (reason != Blockage.Reason.OPEN_TRANSACTION
-                                || present.text().equals(text)))
-                .map(Blockage::sinceMs)
-                .orElse(host.uptimeMs());
-        return new Blockage(reason, text, sinceMs);
+    /** The next round completes what this one has begun. After damage, it commits what lies before that. */
+    @Override
+    public void failed(Throwable cause, int entries) {
+        roundSegments = StoreKeeper.isOfWholeStore(cause) ? Math.max(1, Math.min(MAX_ROUND_SEGMENTS, entries)) : 1;
     }
 }

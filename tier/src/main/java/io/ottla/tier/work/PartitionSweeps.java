@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /** Gets the objects that count no more out of one partition's folder: after each commit by their keys, and once a day by a listing. */
 final class PartitionSweeps {
@@ -26,6 +27,7 @@ final class PartitionSweeps {
     private final Shared shared;
     private final Janitor janitor;
     private final TopicIdPartition id;
+    private final Uuid storedAs;
     private final String folder;
     private final BooleanSupplier ended;
     private long dueMs = UNPLANNED;
@@ -34,11 +36,12 @@ final class PartitionSweeps {
     private Optional<String> objection = Optional.empty();
     private Optional<Sweep.Hole> hole = Optional.empty();
 
-    PartitionSweeps(Shared shared, Janitor janitor, TopicIdPartition id, BooleanSupplier ended) {
+    PartitionSweeps(Shared shared, Janitor janitor, TopicIdPartition id, Uuid storedAs, BooleanSupplier ended) {
         this.shared = shared;
         this.janitor = janitor;
         this.id = id;
-        this.folder = shared.binding().keys().partition(id);
+        this.storedAs = storedAs;
+        this.folder = shared.binding().keys().partition(new TopicIdPartition(storedAs, id.topicPartition()));
         this.ended = ended;
     }
 
@@ -49,8 +52,11 @@ final class PartitionSweeps {
 
     /** What the last sweep has missed in the store, unless the log start has passed it. */
     Optional<String> loss(TierPointer pointer) {
-        return hole.filter(one -> one.nextOffset() > pointer.start())
-                .map(one -> one.text() + "; put it back, or run 'ottla tier repair'");
+        return hole.filter(one -> one.nextOffset() > pointer.start()).map(Sweep.Hole::text);
+    }
+
+    String folder() {
+        return folder;
     }
 
     /** The first sweep comes soon, because an earlier leader or process may have left objects. */
@@ -63,7 +69,7 @@ final class PartitionSweeps {
             adoptedFolders = now.topic().adopted().size();
             planIn(delayMs(now));
         }
-        boolean knowsLog = now.log().isPresent() || !now.topic().enabled();
+        boolean knowsLog = now.log().isPresent() || !now.topic().enabled() || !storedAs.equals(id.topicId());
         if (!running
                 && nowMs >= dueMs
                 && now.pointer().version() > 0
@@ -152,8 +158,8 @@ final class PartitionSweeps {
     }
 
     /** From any thread. */
-    private TierPointer pointer() {
-        return shared.host().image().tiers().topic(id.topicId()).pointer(id.partition());
+    TierPointer pointer() {
+        return shared.host().image().tiers().topic(storedAs).pointer(id.partition());
     }
 
     private void failed(Throwable failure) {

@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TieredTopic;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionView;
@@ -57,6 +58,7 @@ public final class TierWorker {
     private final WorkerHost host;
     private final Shared shared;
     private final Janitor janitor;
+    private final Backups backups;
     private final Map<TopicIdPartition, Watched> replicas = new ConcurrentHashMap<>();
     private final Map<Uuid, Situation.Topic> topics = new HashMap<>();
     private final Map<TopicIdPartition, Wish> wishes = new HashMap<>();
@@ -65,7 +67,7 @@ public final class TierWorker {
     private Set<Path> fullDisks = Set.of();
     private volatile Optional<Blockage> backlog = Optional.empty();
     private MetadataImage placement = MetadataImage.EMPTY;
-    private Set<Uuid> placedTopics = Set.of();
+    private Map<Uuid, TieredTopic> placedTopics = Map.of();
     private @Nullable BrokerSettings settings;
     private long ticks;
     private int quickTicks;
@@ -90,6 +92,7 @@ public final class TierWorker {
         this.shared =
                 new Shared(host, binding, new StoreKeeper(host, binding, commits, tools.random()), commits, tools);
         this.janitor = new Janitor(shared);
+        this.backups = new Backups(shared, janitor);
     }
 
     /** Does what is due. Returns the milliseconds until the next tick. */
@@ -98,6 +101,7 @@ public final class TierWorker {
         janitor.tend();
         place(host.image());
         relieveDisks();
+        backups.tend();
         ticks++;
         int turns = 1 + replicas.size() / IDLE_LOOKS;
         boolean growing = false;
@@ -147,6 +151,7 @@ public final class TierWorker {
 
     /** Seals and copies what the logs that this node leads have now, whatever their lags are; of one topic, if one is named. */
     public void flush(Optional<String> topic) {
+        backups.flush(topic);
         for (TopicIdPartition id : List.copyOf(replicas.keySet())) {
             Watched watched = replicas.get(id);
             if (watched != null
@@ -163,17 +168,18 @@ public final class TierWorker {
     /** Finds the node's replicas anew if topics, brokers or settings have changed. */
     @SuppressWarnings("ReferenceEquality") // settings are replaced when they change
     private void place(MetadataImage image) {
+        Map<Uuid, TieredTopic> before = placedTopics;
+        placedTopics = image.tiers().topics();
         if (image.hasPlacementOf(placement)
                 && host.settings() == settings
-                && placedTopics.equals(image.tiers().topics().keySet())) {
+                && (before == placedTopics || before.keySet().equals(placedTopics.keySet()))) {
             return;
         }
         placement = image;
-        placedTopics = image.tiers().topics().keySet();
         settings = host.settings();
         topics.clear();
         Set<TopicIdPartition> assigned = new HashSet<>();
-        for (Uuid topicId : placedTopics) {
+        for (Uuid topicId : placedTopics.keySet()) {
             image.topics()
                     .topic(topicId)
                     .ifPresent(topic -> topic.partitions().stream()
@@ -356,6 +362,11 @@ public final class TierWorker {
                         host.image().tiers().isInUse() ? firstListings : CompletableFuture.completedFuture(null));
     }
 
+    /** What the node's settings say of the backup; from any thread. */
+    public BackupSettings backupSettings() {
+        return backups.settings();
+    }
+
     /** How the work stands; from any thread. */
     public WorkStatus status() {
         TiersImage tiers = host.image().tiers();
@@ -374,6 +385,7 @@ public final class TierWorker {
                 led,
                 lag.entries(),
                 lag.bytes(),
-                janitor.sweptBytes().sum());
+                janitor.sweptBytes().sum(),
+                backups.status());
     }
 }

@@ -26,10 +26,11 @@ public record WorkStatus(
         List<PartitionStatus> partitions,
         long deleteLagEntries,
         long deleteLagBytes,
-        long sweptBytes) {
+        long sweptBytes,
+        BackupStatus backup) {
     /** Of a node that does no such work. */
     public static final WorkStatus NONE =
-            new WorkStatus(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0, 0, 0);
+            new WorkStatus(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), 0, 0, 0, BackupStatus.NONE);
 
     static Blockage backlogOf(Path directory, long sinceMs) {
         return new Blockage(
@@ -49,6 +50,7 @@ public record WorkStatus(
                 .ifPresent(one -> found.accept(ofNode("cannot delete: " + one.text(), nowMs - one.sinceMs())));
         backlog.filter(one -> store.isEmpty())
                 .ifPresent(one -> found.accept(ofNode(one.text(), nowMs - one.sinceMs())));
+        backup.look(nowMs, store.isPresent(), found);
         for (PartitionStatus partition : partitions) {
             partition
                     .blockage()

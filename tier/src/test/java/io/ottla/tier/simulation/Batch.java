@@ -55,7 +55,9 @@ record Batch(
                 batch.producerId(),
                 batch.lastSequence(),
                 marker ? Kind.MARKER : ofRecords,
-                marker && ControlRecordType.parse(batch.iterator().next().key()) == ControlRecordType.COMMIT,
+                marker
+                        && !timestamps.isEmpty()
+                        && ControlRecordType.parse(batch.iterator().next().key()) == ControlRecordType.COMMIT,
                 timestamps,
                 bytes);
     }

@@ -1,8 +1,10 @@
 package io.ottla.tier.simulation;
 
+import io.ottla.actors.controller.TierChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Three nodes, their journal and their store. */
 final class Cluster {
@@ -18,9 +20,14 @@ final class Cluster {
     /** How many fetch sessions there have been. */
     long sessions;
 
-    Cluster(World world) {
+    /** Hears of each change that a node has asked the controller for, and of each key before its deletion. */
+    Consumer<TierChange> afterChange = change -> {};
+
+    Consumer<String> beforeDeletion = key -> {};
+
+    Cluster(World world, Shape shape) {
         this.world = world;
-        this.shape = Shape.draw(world);
+        this.shape = shape;
         this.store = new Store(world);
         this.journal = new Journal(world);
         this.storeInvariants = new StoreInvariants(world, store, journal);

@@ -87,6 +87,7 @@ final class FaultyStore implements ObjectStore {
         invariants.deleting(key);
         apply(() -> {
             invariants.deleting(key);
+            process.cluster.beforeDeletion.accept(key);
             bucket.delete(key);
         });
     }

@@ -15,12 +15,17 @@ import io.ottla.actors.partition.SimulatedHost;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TierAlignment;
 import io.ottla.actors.partition.state.TierAlignment.Need;
+import io.ottla.actors.reply.Reply;
 import io.ottla.actors.simulation.SimulatedFeed;
+import io.ottla.storage.CompactedSegment;
+import io.ottla.storage.CompactionOwner;
+import io.ottla.storage.LogCompaction;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.RemoteLog;
 import io.ottla.storage.TieredRange;
 import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.compaction.CompactionOptions;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.producer.ProducerStateSummary;
 import io.ottla.storage.simulated.InMemoryDisk;
@@ -31,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -58,6 +64,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
     private final SimulatedHost host;
     private Map<String, String> settings;
     private LogConfig config;
+    private Optional<TierPointer> load;
     private int partitionEpoch = -1;
 
     /** The feed whose leader has found this log to be a part of its own. */
@@ -73,12 +80,13 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         this.settings = Links.replicaSettings(image, topic);
         this.config = TopicSettings.toLogConfig(settings, Shape.BROKER);
         this.tier = image.tiers().topic(topic.id()).pointer(0);
+        this.load = image.tiers().backup(topic.id()).load(0);
         this.host = new SimulatedHost(
                 process.nodeId(), id, process.directory, settingsWith(tier), folderIsFree, links.replication(), this);
     }
 
     private PartitionActor.Settings settingsWith(TierPointer pointer) {
-        return new PartitionActor.Settings(config, RULES, pointer);
+        return new PartitionActor.Settings(config, RULES, pointer, load);
     }
 
     PartitionHandle handle() {
@@ -131,7 +139,9 @@ final class HostedReplica implements SimulatedHost.Surroundings {
     void apply(MetadataImage image, TopicImage topic) {
         Map<String, String> now = Links.replicaSettings(image, topic);
         TierPointer pointer = image.tiers().topic(topic.id()).pointer(0);
-        if (!now.equals(settings) || !pointer.equals(tier)) {
+        Optional<TierPointer> toLoad = image.tiers().backup(topic.id()).load(0);
+        if (!now.equals(settings) || !pointer.equals(tier) || !toLoad.equals(load)) {
+            load = toLoad;
             config = now.equals(settings) ? config : TopicSettings.toLogConfig(now, Shape.BROKER);
             settings = now;
             tier = pointer;
@@ -206,6 +216,39 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         return answers.get(0);
     }
 
+    /** What the cleaner does. The simulation has no checker, so the leader's log counts as proven. */
+    void compact() {
+        handle().work().wholeSource(leader);
+        if (!config.isCompacted() || !world.chance(0.1)) {
+            return;
+        }
+        CompactionOwner owner = new CompactionOwner() {
+            @Override
+            public boolean replace(CompactedSegment compacted) {
+                return HostedReplica.this.<Boolean>ask(reply -> new Partition.ReplaceSegments(compacted, reply));
+            }
+
+            @Override
+            public void finish(LogCompaction compaction, long endOffset) {
+                HostedReplica.this.<Boolean>ask(reply -> new Partition.FinishCompaction(compaction, endOffset, reply));
+            }
+        };
+        this.<Optional<LogCompaction>>ask(reply -> new Partition.StartCompaction(world.wallMs(), reply))
+                .ifPresent(compaction -> {
+                    if (process.cluster.journal.topic().isEmpty()
+                            || process.cluster.journal.partition().isr().size() < 3) {
+                        compaction.keepDeletions();
+                    }
+                    compaction.run(new CompactionOptions(1 << 16, 0.9, 0), moved -> {}, owner);
+                });
+    }
+
+    private <A> A ask(Function<Reply<A>, Partition.Command> command) {
+        List<A> answers = new ArrayList<>();
+        host.tell(command.apply(answers::add));
+        return answers.get(0);
+    }
+
     /** The process has ended. */
     void stop() {
         host.stop();
@@ -214,6 +257,11 @@ final class HostedReplica implements SimulatedHost.Surroundings {
 
     @Override
     public void around(Partition.Command command, Runnable receive) {
+        if (process.cluster.shape.backsUp()) {
+            // The oracle knows no compaction. BackupInvariants has one that does.
+            receive.run();
+            return;
+        }
         cutAsAMirrorWould();
         PartitionView before = handle().view();
         if (!survives(command, receive) || !isOpen()) {

@@ -150,7 +150,7 @@ final class NodeProcess implements WorkerHost {
 
     @Override
     public BrokerSettings settings() {
-        return Shape.BROKER;
+        return cluster.shape.broker();
     }
 
     @Override
@@ -220,7 +220,11 @@ final class NodeProcess implements WorkerHost {
             // A request outlives its process.
             world.after(Math.max(world.delayMs(), isolatedUntilMs - world.nowMs()), () -> {
                 List<AlterTiers.Result> results = changes.stream()
-                        .map(change -> cluster.commits.alter(node.id, brokerEpoch, change))
+                        .map(change -> {
+                            AlterTiers.Result result = cluster.commits.alter(node.id, brokerEpoch, change);
+                            cluster.afterChange.accept(change);
+                            return result;
+                        })
                         .toList();
                 if (!world.fault(0.03)) {
                     onceSeen(journal.images.size() - 1, () -> {

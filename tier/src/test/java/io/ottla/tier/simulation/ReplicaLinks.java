@@ -14,6 +14,7 @@ import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
 import io.ottla.tier.read.Comparison;
 import io.ottla.tier.read.Indexes;
+import io.ottla.tier.read.Loader;
 import io.ottla.tier.store.Priority;
 import io.ottla.tier.work.Lane;
 import java.io.IOException;
@@ -138,6 +139,12 @@ final class ReplicaLinks implements SimulatedFeed.Link, Brokers, Tiering {
     public CompletableFuture<OptionalLong> firstDifference(TierPointer pointer, LogView log) {
         return ask(indexes ->
                 new Comparison(indexes, indexes.catalog(pointer.manifest().orElseThrow()), log).firstDifference());
+    }
+
+    @Override
+    public CompletableFuture<Loaded> load(TierPointer load, long offset) {
+        return ask(
+                indexes -> new Loader(indexes, process.worker.backupSettings().key()).load(load, offset));
     }
 
     /** Lets the store's answers arrive that are on their way. Returns whether there were any. */

@@ -13,12 +13,14 @@ record Shape(
         long retentionBytes,
         boolean skipsToTail,
         long cacheBytes,
-        Map<String, String> topicSettings) {
-    static final BrokerSettings BROKER = BrokerSettings.of(Map.of(
+        Map<String, String> topicSettings,
+        BrokerSettings broker) {
+    private static final Map<String, String> QUICK = Map.of(
             "remote.log.manager.task.retry.backoff.ms", "100",
             "remote.log.manager.task.retry.backoff.max.ms", "1000",
             "log.retention.check.interval.ms", "1000",
-            "log.segment.delete.delay.ms", "1000"));
+            "log.segment.delete.delay.ms", "1000");
+    static final BrokerSettings BROKER = BrokerSettings.of(QUICK);
 
     static Shape draw(World world) {
         long retentionMs = world.oneOf(List.of(-1L, -1L, 12_000L));
@@ -38,6 +40,32 @@ record Shape(
         Sizes sizes =
                 new Sizes(world.oneOf(List.of(1, 200)), world.oneOf(List.of(250, 500)), world.oneOf(List.of(2, 5)));
         return new Shape(
-                sizes, retentionMs, retentionBytes, world.chance(0.5), world.oneOf(List.of(4, 32)) * 65_536L, settings);
+                sizes,
+                retentionMs,
+                retentionBytes,
+                world.chance(0.5),
+                world.oneOf(List.of(4, 32)) * 65_536L,
+                settings,
+                BROKER);
+    }
+
+    /** The same with a backup instead of tiering. Tombstones go sooner than an outage of the store ends. */
+    Shape withBackup(World world) {
+        Map<String, String> topic = new TreeMap<>(topicSettings);
+        topic.keySet().removeIf(name -> name.startsWith("local.") || name.startsWith("remote."));
+        topic.put("cleanup.policy", world.oneOf(List.of("delete", "compact", "compact", "compact,delete")));
+        topic.put("delete.retention.ms", "4000");
+        topic.put("min.cleanable.dirty.ratio", "0");
+        Map<String, String> node = new TreeMap<>(QUICK);
+        node.put("ottla.backup.enable", "true");
+        node.put("ottla.backup.key", "a key of the simulation, of 32 or more characters");
+        node.put("ottla.backup.encrypt.topics", world.oneOf(List.of(".*", "none")));
+        node.put("ottla.backup.interval.ms", world.oneOf(List.of("200", "1500")));
+        node.put("ottla.backup.retention.ms", "20000");
+        return new Shape(sizes, retentionMs, retentionBytes, skipsToTail, cacheBytes, topic, BrokerSettings.of(node));
+    }
+
+    boolean backsUp() {
+        return broker.getBoolean("ottla.backup.enable");
     }
 }

@@ -30,7 +30,7 @@ final class TierRun {
 
     TierRun(long seed, Optional<BrokenRule> broken) {
         world = new World(seed, broken);
-        cluster = new Cluster(world);
+        cluster = new Cluster(world, Shape.draw(world));
         journal = cluster.journal;
         operator = new Operator(cluster);
         faults = new Faults(cluster, operator);

@@ -23,7 +23,7 @@ class TierSimulation {
     @Test
     void keepsEveryInvariant() {
         long[] seeds = Seeds.of(100).toArray();
-        Set<World.Event> seen = EnumSet.noneOf(World.Event.class);
+        Set<World.Event> seen = EnumSet.copyOf(World.Event.OF_BACKUP);
         for (long seed : seeds) {
             seen.addAll(new TierRun(seed, Optional.empty()).run());
         }
@@ -35,6 +35,18 @@ class TierSimulation {
                 seen.addAll(new TierRun(seed, Optional.empty()).run());
             }
             assertThat(seen).containsExactly(World.Event.values());
+        }
+    }
+
+    @Test
+    void aBackupFollowsCompactionAndDeletions() {
+        long[] seeds = Seeds.of(60).toArray();
+        Set<World.Event> seen = EnumSet.noneOf(World.Event.class);
+        for (long seed : seeds) {
+            seen.addAll(new BackupRun(seed).run());
+        }
+        if (seeds.length >= ENOUGH_FOR_EVERY_EVENT) {
+            assertThat(seen).containsAll(World.Event.OF_BACKUP);
         }
     }
 

@@ -61,7 +61,12 @@ final class World {
 
         ADOPTION,
         NEW_CLUSTER,
-        RESTORE
+        RESTORE,
+        RENEWAL,
+        NEW_COPY,
+        LOAD;
+
+        static final Set<Event> OF_BACKUP = EnumSet.of(RENEWAL, NEW_COPY, LOAD);
     }
 
     World(long seed, Optional<BrokenRule> broken) {

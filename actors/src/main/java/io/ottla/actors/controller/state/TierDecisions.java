@@ -86,11 +86,12 @@ final class TierDecisions {
             requireLeader(image, broker, stuck.topicId(), stuck.partition(), stuck.leaderEpoch());
             return new PartitionSweep(image, defaults)
                     .at(List.of(new TopicPlace(stuck.topicId(), stuck.partition())), PartitionDraft::leaderNeedsStore);
+        } else if (change instanceof TierChange.ReportOutage outage) {
+            return tiers.cutOff().contains(broker) == outage.lasts()
+                    ? List.of()
+                    : changed(new TierEvent.OutageReported(broker, outage.lasts()));
         }
-        boolean lasts = ((TierChange.ReportOutage) change).lasts();
-        return tiers.cutOff().contains(broker) == lasts
-                ? List.of()
-                : changed(new TierEvent.OutageReported(broker, lasts));
+        return BackupDecisions.events(image, broker, change);
     }
 
     /**
@@ -115,17 +116,23 @@ final class TierDecisions {
 
     /** Commits a leader's new manifest by compare-and-set on its version. The store's end falls only by a cut (safety rules T1 and T6). */
     private static List<MetadataEvent> publish(MetadataImage image, int broker, TierChange.Publish publish) {
-        TierPointer stored = image.tiers().topic(publish.topicId()).pointer(publish.partition());
+        Uuid storedAs = publish.copy().orElse(publish.topicId());
+        TierPointer stored = image.tiers().topic(storedAs).pointer(publish.partition());
         TierPointer round = publish.round();
         if (stored.version() == round.version() && stored.manifest().equals(round.manifest())) {
             return List.of();
         }
-        requireLeader(image, broker, publish.topicId(), publish.partition(), publish.leaderEpoch());
+        if (publish.copy().isPresent()) {
+            BackupDecisions.requireCopy(image, publish.topicId(), storedAs);
+            BackupDecisions.requireLeader(image, broker, publish.topicId(), publish.partition(), publish.leaderEpoch());
+        } else {
+            requireLeader(image, broker, publish.topicId(), publish.partition(), publish.leaderEpoch());
+        }
         boolean endFits = stored.cut().map(cut -> round.end() <= cut).orElse(round.end() >= stored.end());
         if (round.version() != stored.version() + 1 || !endFits) {
             throw outdated(stored);
         }
-        return moved(publish.topicId(), publish.partition(), stored.published(round));
+        return moved(storedAs, publish.partition(), stored.published(round));
     }
 
     private static CommandRejectedException outdated(TierPointer stored) {
@@ -135,10 +142,8 @@ final class TierDecisions {
     }
 
     private static void requireLeader(MetadataImage image, int broker, Uuid topicId, int number, int leaderEpoch) {
-        PartitionImage partition = tiered(image, topicId, number);
-        if (partition.leader() != broker || partition.leaderEpoch() != leaderEpoch) {
-            throw new CommandRejectedException(Errors.FENCED_LEADER_EPOCH, "The partition has a newer leader epoch.");
-        }
+        tiered(image, topicId, number);
+        BackupDecisions.requireLeader(image, broker, topicId, number, leaderEpoch);
     }
 
     private static PartitionImage tiered(MetadataImage image, Uuid topicId, int number) {
@@ -162,10 +167,28 @@ final class TierDecisions {
         List<MetadataEvent> events = new ArrayList<>(topics.creation(image, restore.topic(), true));
         MetadataImage created = MetadataReplay.replay(image, events);
         TopicImage topic = created.topics().topic(restore.topic().name()).orElseThrow();
-        if (!created.tiers().topic(topic.id()).enabled()
+        boolean tiered = created.tiers().topic(topic.id()).enabled();
+        if (!(tiered || image.allows(Capability.BACKUP))
                 || topic.partitions().size() != restore.pointers().size()) {
             throw new CommandRejectedException(Errors.INVALID_REQUEST, "The manifests describe no tiered topic.");
         }
+        List<TierEvent> changes = new ArrayList<>(BackupDecisions.ofKept(image, restore.kept(), tiered));
+        changes.addAll(tiered ? adoption(image, topic, restore) : BackupDecisions.loads(topic, restore));
+        events.add(new MetadataEvent.TiersChanged(changes));
+        int deletedEpoch = image.topics().deletedEpochs().getOrDefault(topic.name(), 0);
+        events.add(new MetadataEvent.LeaderEpochRaised(
+                topic.id(),
+                topic.partitions().stream().map(PartitionImage::partition).toList(),
+                MirrorDraft.epochFarAbove(Math.max(restore.highestEpoch(), deletedEpoch))));
+        restore.mirror()
+                .ifPresent(mirror -> events.addAll(
+                        BackupDecisions.paused(MetadataReplay.replay(image, events), topic.id(), mirror)));
+        // The lost cluster may have had the same cluster id, and so the same producer ids.
+        events.add(AfterRecovery.skipProducerIds(image));
+        return events;
+    }
+
+    private static List<TierEvent> adoption(MetadataImage image, TopicImage topic, TierChange.Restore restore) {
         List<TierEvent> changes = new ArrayList<>();
         changes.add(new TierEvent.FoldersAdopted(topic.id(), restore.adopted()));
         if (image.allows(Capability.RESTORE_ORIGINS) && !restore.origin().isEmpty()) {
@@ -175,14 +198,7 @@ final class TierDecisions {
             TierPointer pointer = TierPointer.NONE.adopted(restore.pointers().get(number));
             changes.add(new TierEvent.PointerMoved(topic.id(), number, pointer));
         }
-        events.add(new MetadataEvent.TiersChanged(changes));
-        events.add(new MetadataEvent.LeaderEpochRaised(
-                topic.id(),
-                topic.partitions().stream().map(PartitionImage::partition).toList(),
-                MirrorDraft.epochFarAbove(restore.highestEpoch())));
-        // The lost cluster may have had the same cluster id, and so the same producer ids.
-        events.add(AfterRecovery.skipProducerIds(image));
-        return events;
+        return changes;
     }
 
     /** Adopts a newer manifest from the store. The new leader epoch makes the leader compare its log with the store. */

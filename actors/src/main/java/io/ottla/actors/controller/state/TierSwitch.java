@@ -31,6 +31,10 @@ public final class TierSwitch {
     public static final String LEVEL_TOO_LOW = "Tiered storage needs level " + Capability.TIERED_STORAGE.level()
             + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
 
+    /** The same for the backup. */
+    public static final String BACKUP_LEVEL_TOO_LOW = "The backup needs level " + Capability.BACKUP.level()
+            + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
+
     private TierSwitch() {}
 
     /** Whether a broker that does not find the cluster's store may make its own the cluster's. */

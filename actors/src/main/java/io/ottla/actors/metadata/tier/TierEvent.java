@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /** A change of the {@link TiersImage}. Events are stored, so their names and fields never change meaning. */
@@ -19,7 +20,9 @@ import org.apache.kafka.common.Uuid;
     @JsonSubTypes.Type(value = TierEvent.TopicRestored.class, name = "origin"),
     @JsonSubTypes.Type(value = TierEvent.PointerMoved.class, name = "pointer"),
     @JsonSubTypes.Type(value = TierEvent.TombstoneLeft.class, name = "tombstone"),
-    @JsonSubTypes.Type(value = TierEvent.TombstoneRemoved.class, name = "purged")
+    @JsonSubTypes.Type(value = TierEvent.TombstoneRemoved.class, name = "purged"),
+    @JsonSubTypes.Type(value = TierEvent.BackupChanged.class, name = "backup"),
+    @JsonSubTypes.Type(value = TierEvent.LoadChanged.class, name = "load")
 })
 public sealed interface TierEvent {
     /** The cluster uses the store that has this id (safety rule T12). No broker has reported it yet. */
@@ -43,11 +46,12 @@ public sealed interface TierEvent {
     /** A partition has another pointer. */
     record PointerMoved(Uuid topicId, int partition, TierPointer pointer) implements TierEvent {}
 
-    /** A deleted topic may have objects in its own folder and in these. Only snapshots hold this event. Version 0.2.0 ignores the pointers. */
+    /** A deleted topic may have objects in its own folder and in these. Below level 5, only snapshots hold this event. Version 0.2.0 ignores the pointers. */
     record TombstoneLeft(
             Uuid topicId,
             List<String> adopted,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, TierPointer> pointers)
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<Integer, TierPointer> pointers,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Tombstone.Kept> kept)
             implements TierEvent {
         public TombstoneLeft {
             pointers = Map.copyOf(Objects.requireNonNullElse(pointers, Map.of()));
@@ -56,4 +60,10 @@ public sealed interface TierEvent {
 
     /** The objects of a deleted topic are gone. */
     record TombstoneRemoved(Uuid topicId) implements TierEvent {}
+
+    /** A topic has another copy, or was restored onto the disks. From level 5. */
+    record BackupChanged(Uuid topicId, Optional<Copy> copy, Optional<TopicBackup.Origin> origin) implements TierEvent {}
+
+    /** A partition is to take these records from the store, or has them. From level 5. */
+    record LoadChanged(Uuid topicId, int partition, Optional<TierPointer> load) implements TierEvent {}
 }

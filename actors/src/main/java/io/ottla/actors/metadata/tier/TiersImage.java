@@ -16,20 +16,47 @@ import org.pcollections.PSet;
  * @param reachedBy the brokers that have found that store
  * @param cutOff the brokers for which it has not worked for a while
  * @param tombstones the deleted topics whose objects may remain
+ * @param backups by the ids of topics. {@code topics} has the pointers of their copies
  */
 public record TiersImage(
         Optional<String> storeId,
         PSet<Integer> reachedBy,
         PSet<Integer> cutOff,
         PMap<Uuid, TieredTopic> topics,
-        PMap<Uuid, Tombstone> tombstones) {
+        PMap<Uuid, Tombstone> tombstones,
+        PMap<Uuid, TopicBackup> backups) {
     /** Of a cluster without a store. */
     public static final TiersImage EMPTY = new TiersImage(
-            Optional.empty(), HashTreePSet.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+            Optional.empty(),
+            HashTreePSet.empty(),
+            HashTreePSet.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty());
 
     /** A topic's part; one that was never tiered is off and has no pointers. */
     public TieredTopic topic(Uuid id) {
         return topics.getOrDefault(id, TieredTopic.NEVER);
+    }
+
+    /** A topic's part in the backup. */
+    public TopicBackup backup(Uuid id) {
+        return backups.getOrDefault(id, TopicBackup.NONE);
+    }
+
+    /** The id under which the store gets a topic's records: its own if it is tiered, or else its copy's. */
+    public Optional<Uuid> storedAs(Uuid id) {
+        return topic(id).enabled()
+                ? Optional.of(id)
+                : backup(id).copy().map(Copy::id).filter(copy -> !copy.equals(id));
+    }
+
+    /** Whether a partition has yet to load records from the folder with this id. */
+    public boolean isLoadedFrom(Uuid id) {
+        return backups.values().stream()
+                .flatMap(backup -> backup.loads().values().stream())
+                .flatMap(load -> load.manifest().stream())
+                .anyMatch(manifest -> manifest.key().contains("/" + id + "/"));
     }
 
     /** Whether the store works for this broker, as far as it has told. */
@@ -39,7 +66,8 @@ public record TiersImage(
 
     /** Whether any topic needs the store. */
     public boolean isInUse() {
-        return topics.values().stream().anyMatch(TieredTopic::enabled);
+        return topics.values().stream().anyMatch(TieredTopic::enabled)
+                || backups.values().stream().anyMatch(backup -> !backup.loads().isEmpty());
     }
 
     /** The image after these events. */
@@ -72,38 +100,80 @@ public record TiersImage(
                     new TieredTopic(was.enabled(), was.adopted(), restored.origin(), was.pointers()));
         } else if (event instanceof TierEvent.StoreBound bound) {
             return new TiersImage(
-                    Optional.of(bound.storeId()), HashTreePSet.empty(), HashTreePSet.empty(), topics, tombstones);
+                    Optional.of(bound.storeId()),
+                    HashTreePSet.empty(),
+                    HashTreePSet.empty(),
+                    topics,
+                    tombstones,
+                    backups);
         } else if (event instanceof TierEvent.StoreReported reported) {
             int id = reported.brokerId();
             return new TiersImage(
-                    storeId, reported.found() ? reachedBy.plus(id) : reachedBy.minus(id), cutOff, topics, tombstones);
+                    storeId,
+                    reported.found() ? reachedBy.plus(id) : reachedBy.minus(id),
+                    cutOff,
+                    topics,
+                    tombstones,
+                    backups);
         } else if (event instanceof TierEvent.OutageReported outage) {
             int id = outage.brokerId();
             return new TiersImage(
-                    storeId, reachedBy, outage.lasts() ? cutOff.plus(id) : cutOff.minus(id), topics, tombstones);
+                    storeId,
+                    reachedBy,
+                    outage.lasts() ? cutOff.plus(id) : cutOff.minus(id),
+                    topics,
+                    tombstones,
+                    backups);
         } else if (event instanceof TierEvent.TombstoneLeft left) {
             return new TiersImage(
                     storeId,
                     reachedBy,
                     cutOff,
                     topics.minus(left.topicId()),
-                    tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers())));
+                    tombstones.plus(left.topicId(), new Tombstone(left.adopted(), left.pointers(), left.kept())),
+                    backups);
         } else if (event instanceof TierEvent.TombstoneRemoved removed) {
-            return new TiersImage(storeId, reachedBy, cutOff, topics, tombstones.minus(removed.topicId()));
+            return new TiersImage(storeId, reachedBy, cutOff, topics, tombstones.minus(removed.topicId()), backups);
+        } else if (event instanceof TierEvent.BackupChanged changed) {
+            PMap<Integer, TierPointer> loads = backup(changed.topicId()).loads();
+            return with(changed.topicId(), new TopicBackup(changed.copy(), changed.origin(), loads));
+        } else if (event instanceof TierEvent.LoadChanged changed) {
+            TopicBackup was = backup(changed.topicId());
+            PMap<Integer, TierPointer> loads = changed.load()
+                    .map(load -> was.loads().plus(changed.partition(), load))
+                    .orElseGet(() -> was.loads().minus(changed.partition()));
+            return with(changed.topicId(), new TopicBackup(was.copy(), was.origin(), loads));
         }
         throw new IllegalStateException("no replay rule for " + event);
     }
 
-    private TiersImage with(Uuid id, TieredTopic topic) {
-        return new TiersImage(storeId, reachedBy, cutOff, topics.plus(id, topic), tombstones);
+    private TiersImage with(Uuid id, TopicBackup backup) {
+        return new TiersImage(
+                storeId,
+                reachedBy,
+                cutOff,
+                topics,
+                tombstones,
+                backup.equals(TopicBackup.NONE) ? backups.minus(id) : backups.plus(id, backup));
     }
 
-    /** The image after a topic's deletion, which leaves a tombstone if the topic was ever tiered. */
+    private TiersImage with(Uuid id, TieredTopic topic) {
+        return new TiersImage(storeId, reachedBy, cutOff, topics.plus(id, topic), tombstones, backups);
+    }
+
+    /** The image after a topic's deletion, which leaves a tombstone if the topic was ever tiered. Its copy is kept. */
     public TiersImage withoutTopic(Uuid id) {
-        return topics.containsKey(id)
-                ? after(new TierEvent.TombstoneLeft(
-                        id, topic(id).adopted(), topic(id).pointers()))
-                : this;
+        TiersImage rest = backup(id)
+                .copy()
+                .map(copy -> after(tombstoneOf(copy.id(), Optional.of(Tombstone.Kept.DELETED))))
+                .orElse(this);
+        rest = rest.topics.containsKey(id) ? rest.after(tombstoneOf(id, Optional.empty())) : rest;
+        return backups.containsKey(id) ? rest.with(id, TopicBackup.NONE) : rest;
+    }
+
+    /** The event that turns a topic or a copy into its tombstone. */
+    public TierEvent tombstoneOf(Uuid id, Optional<Tombstone.Kept> kept) {
+        return new TierEvent.TombstoneLeft(id, topic(id).adopted(), topic(id).pointers(), kept);
     }
 
     /** The image after a broker has left the cluster. */
@@ -127,7 +197,13 @@ public record TiersImage(
             }
             topic.pointers().forEach((number, pointer) -> events.add(new TierEvent.PointerMoved(id, number, pointer)));
         });
-        tombstones.forEach((id, left) -> events.add(new TierEvent.TombstoneLeft(id, left.adopted(), left.pointers())));
+        tombstones.forEach((id, left) ->
+                events.add(new TierEvent.TombstoneLeft(id, left.adopted(), left.pointers(), left.kept())));
+        backups.forEach((id, backup) -> {
+            events.add(new TierEvent.BackupChanged(id, backup.copy(), backup.origin()));
+            backup.loads()
+                    .forEach((number, load) -> events.add(new TierEvent.LoadChanged(id, number, Optional.of(load))));
+        });
         return events;
     }
 }

@@ -63,7 +63,7 @@ public final class TierAlignment {
         if (!tiered.get().agrees()) {
             return Need.REBUILD;
         }
-        return producers.stream().anyMatch(one -> isOpenBelow(one, tier.end())) ? Need.MARKERS : Need.NOTHING;
+        return hasOpenBelow(producers, tier.end()) ? Need.MARKERS : Need.NOTHING;
     }
 
     /** What a follower needs before it fetches. The leader's answers show every other mismatch. */
@@ -184,6 +184,11 @@ public final class TierAlignment {
                                         && aborted.lastOffset() >= atEnd.offset()),
                         false))
                 .toList();
+    }
+
+    /** Whether a transaction that began below this offset is open. */
+    public static boolean hasOpenBelow(List<ProducerStateSummary> producers, long offset) {
+        return producers.stream().anyMatch(one -> isOpenBelow(one, offset));
     }
 
     private static boolean isOpenBelow(ProducerStateSummary producer, long offset) {

@@ -45,6 +45,12 @@ class CatalogueTest {
                 .extracting(Setting::name)
                 .containsExactlyInAnyOrder(
                         "ottla.advertised.host",
+                        "ottla.backup.enable",
+                        "ottla.backup.encrypt.topics",
+                        "ottla.backup.exclude",
+                        "ottla.backup.interval.ms",
+                        "ottla.backup.key",
+                        "ottla.backup.retention.ms",
                         "ottla.log.check.bytes.per.second",
                         "ottla.log.check.interval.ms",
                         "ottla.balance.bytes.per.second",

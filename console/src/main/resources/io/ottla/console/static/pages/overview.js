@@ -4,6 +4,7 @@ import { usePolling } from '../core/polling.js';
 import { pageUrl } from '../core/router.js';
 import { h } from '../core/view.js';
 import { lagColumn } from './groups/lag.js';
+import { backupFigure } from './topics/storage.js';
 import { badge, card, figures, linkTo, loaded, notice, pageHeader } from '../widgets/blocks.js';
 import { Plot } from '../widgets/plot.js';
 import { column, numberColumn, proseColumn, table } from '../widgets/table.js';
@@ -76,6 +77,7 @@ function clusterDetails({ nodes, history: points, errors }) {
 }
 
 export function OverviewPage({ overview }) {
+  const tier = usePolling(overview.data?.nodes.length ? 'tier/status' : null, 30_000);
   return [
     pageHeader('Overview', `Cluster ${session.get().cluster_id}`),
     loaded(overview, (data) => {
@@ -97,6 +99,7 @@ export function OverviewPage({ overview }) {
           ],
           Partitions: formatCount(data.partitions),
           'Data on disk': formatBytes(sumOf(nodes, 'size_bytes')),
+          ...backupFigure(tier.data?.backup),
         }),
         nodes.length
           ? clusterDetails(data)

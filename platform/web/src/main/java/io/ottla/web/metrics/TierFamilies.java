@@ -49,6 +49,10 @@ record TierFamilies(TierStats tier, SeriesLimits limits, Omissions omissions) {
                         "The age of the oldest record that the store lacks",
                         (double) tier.unstoredMs() / 1000)
                 .gauge(
+                        "ottla_backup_lag_seconds",
+                        "The backup has all records that are older than this",
+                        (double) tier.backupLagMs() / 1000)
+                .gauge(
                         OWN + "blocked_partitions",
                         "Partitions that do not copy to the store",
                         blocked,

@@ -11,6 +11,7 @@ import java.util.Map;
  * @param lagMs for how long the oldest segment that the store lacks has been due
  * @param unstoredMs the age of the oldest record that the store lacks
  * @param blocked the partitions that do not copy, by reason
+ * @param backupLagMs for how long the backup of a partition that the node leads has not been whole, at most
  */
 public record TierStats(
         Map<String, Calls> calls,
@@ -24,7 +25,8 @@ public record TierStats(
         Map<String, Long> blocked,
         List<Requests> requests,
         Cache cache,
-        long sweptBytes) {
+        long sweptBytes,
+        long backupLagMs) {
 
     /** Requests, and those of them that have failed. */
     public record Calls(long requests, long errors) {}

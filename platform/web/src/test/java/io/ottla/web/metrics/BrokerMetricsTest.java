@@ -63,6 +63,7 @@ class BrokerMetricsTest {
                 "kafka_log_logmanager_offlinelogdirectorycount 601.0",
                 "ottla_disk_free_bytes{logdirectory=\"/data\"} 604.0",
                 "ottla_tier_unstored_seconds 1.325",
+                "ottla_backup_lag_seconds 1.326",
                 "ottla_disk_size_bytes{logdirectory=\"/data\"} 605.0",
                 "kafka_log_log_size{partition=\"7\",topic=\"t0\"} 701.0",
                 "kafka_log_log_numlogsegments{partition=\"7\",topic=\"t0\"} 702.0",

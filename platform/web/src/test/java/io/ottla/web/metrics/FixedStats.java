@@ -171,7 +171,8 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
                         new TierStats.Requests("put", "ok", 1319, 2_000_000_000),
                         new TierStats.Requests("put", "ok", 1, 0)),
                 new TierStats.Cache(1321, 1322, 1323),
-                1324));
+                1324,
+                1326));
     }
 
     @Override

@@ -16,7 +16,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The {@code tier} commands. They call the HTTP port of any node. */
-@Command(name = "tier", description = "Show, check, repair and restore what tiered topics keep in the store.")
+@Command(
+        name = "tier",
+        description = "Show, check, repair and restore what tiered topics and the backup keep in the store.")
 public final class TierCommand extends CommandGroup {
     private static final String EXECUTE = "Do it. Without this, only the plan is shown.";
 
@@ -45,7 +47,7 @@ public final class TierCommand extends CommandGroup {
     @Command(name = "status", description = "Show what is in the store and on the disks, and what lags.")
     void status(@Mixin Common common) {
         TierStatus status = common.api().status(common.topic);
-        if (common.topic != null && status.partitions().isEmpty()) {
+        if (common.topic != null && status.partitions().isEmpty() && status.backup() == null) {
             throw new CommandFailure(
                     "topic '" + common.topic + "' is not tiered: set remote.storage.enable=true on it");
         }
@@ -57,7 +59,9 @@ public final class TierCommand extends CommandGroup {
             description = "Compare the metadata with the objects in the store. Exits with 1 on a fault.")
     int check(
             @Mixin Common common,
-            @Option(names = "--records", description = "Also read every record, and verify its checksum.")
+            @Option(
+                            names = "--records",
+                            description = "Also read every record, and compare the backup's with the cluster's.")
                     boolean records) {
         return follow(common, "/tier/checks?records=" + records, "No topic is tiered.");
     }
@@ -166,6 +170,46 @@ public final class TierCommand extends CommandGroup {
             description = "Copy all records to the store now, and save offsets, schemas, quotas and ACLs.")
     int flush(@Mixin Common common) {
         return follow(common, "/tier/flushes?execute=true", "No topic is tiered.");
+    }
+
+    @Command(
+            name = "undelete",
+            description = "Bring a deleted topic back from the backup. Without --topic, list those that it keeps.")
+    int undelete(
+            @Mixin Common common,
+            @Option(names = "--as", paramLabel = "NAME", description = "Its new name (default: its own).") @Nullable
+                    String as,
+            @Option(names = "--copy", paramLabel = "ID", description = "One of several copies (default: the newest).")
+                    @Nullable
+                    String copy,
+            @Option(names = "--accept-loss", description = "Go on although the store lacks some of its partitions.")
+                    boolean acceptLoss,
+            @Option(names = "--execute", description = EXECUTE) boolean execute) {
+        if (common.topic == null && (execute || as != null)) {
+            throw new UsageError("name the deleted topic with --topic");
+        }
+        String path = "/tier/undeletions?execute=" + execute + "&accept_loss=" + acceptLoss
+                + TierApi.parameter("as", as) + TierApi.parameter("copy", copy);
+        return ended(
+                follow(common, path, "The backup keeps no deleted topic."),
+                execute || common.topic == null,
+                "bring it back");
+    }
+
+    @Command(
+            name = "erase",
+            description = "Delete now what the backup keeps of a deleted topic, and a topic's replaced copies.")
+    int erase(
+            @Mixin Common common,
+            @Option(names = "--copy", paramLabel = "ID", description = "Only this copy.") @Nullable String copy,
+            @Option(names = "--execute", description = EXECUTE) boolean execute) {
+        if (common.topic == null) {
+            throw new UsageError("name the deleted topic with --topic");
+        }
+        return ended(
+                follow(common, "/tier/erasures?execute=" + execute + TierApi.parameter("copy", copy), ""),
+                execute,
+                "erase");
     }
 
     private int ended(int exitCode, boolean executed, String verb) {

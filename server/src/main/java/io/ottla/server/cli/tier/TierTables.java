@@ -5,6 +5,8 @@ import io.ottla.server.cli.output.Words;
 import io.ottla.tiernode.JobReport;
 import io.ottla.tiernode.TierStatus;
 import java.io.PrintStream;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -26,11 +28,40 @@ public final class TierTables {
                             one.id(), one.foundStore() ? "found" : "not found", Words.orDash(one.problem())));
             brokers.withoutEmptyLastColumn().print(out);
         }
-        if (status.partitions().isEmpty()) {
-            out.println("No topic is tiered.");
-        } else {
+        TierStatus.Backup backup = status.backup();
+        if (!status.partitions().isEmpty()) {
             partitions(status.partitions()).print(out);
+        } else if (backup == null) {
+            out.println("No topic is tiered.");
         }
+        if (backup != null) {
+            backup(out, backup);
+        }
+    }
+
+    private static void backup(PrintStream out, TierStatus.Backup backup) {
+        Table table = new Table("TOPIC", "BACKUP", "IN-STORE", "WHOLE-UP-TO", "PROBLEM");
+        for (TierStatus.TopicRow row : backup.topics()) {
+            table.row(
+                    row.topic(),
+                    row.loading() > 0
+                            ? "loading " + Words.count(row.loading(), "partition")
+                            : row.copy().replace('_', ' '),
+                    Words.bytes(row.storeBytes()),
+                    Words.orDash(time(row.wholeMs())),
+                    Words.orDash(row.problem()));
+        }
+        if (!backup.topics().isEmpty()) {
+            table.withoutEmptyLastColumn().print(out);
+        }
+        out.println(
+                backup.wholeMs() == null
+                        ? "The backup is not whole."
+                        : "The backup is whole up to " + time(backup.wholeMs()) + ".");
+    }
+
+    private static @Nullable Instant time(@Nullable Long wallMs) {
+        return wallMs == null ? null : Instant.ofEpochMilli(wallMs).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** A reason that partitions share is given once. */

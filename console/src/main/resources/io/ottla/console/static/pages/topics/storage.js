@@ -1,4 +1,4 @@
-import { formatBytes, formatDuration, sumOf } from '../../core/format.js';
+import { formatBytes, formatDuration, formatTime, sumOf } from '../../core/format.js';
 import { card, loaded, notice } from '../../widgets/blocks.js';
 import { column, numberColumn, offsetColumn, pageOf, pagedTable, proseColumn } from '../../widgets/table.js';
 
@@ -37,6 +37,17 @@ export const storageCard = (status) =>
       ),
     ),
   );
+
+const NOT_COPIED = { left_out: 'left out', lacks_key: 'left out: no key' };
+
+/** Up to when the backup is whole, for a line of figures. It takes the whole backup, or a topic's row. */
+export const backupFigure = (backup) =>
+  backup && { 'Backed up to': NOT_COPIED[backup.copy] ?? (backup.whole_ms ? formatTime(backup.whole_ms) : 'not whole') };
+
+export function backupNotice(row) {
+  if (row?.loading > 0) return notice('warning', 'The topic is being loaded from the backup.', row.problem);
+  return row?.problem && row.copy !== 'tiered' && notice('warning', 'The backup of this topic waits.', row.problem);
+}
 
 /** The sizes for a topic's line of figures. */
 export const sizes = (summary, partitions) =>

@@ -5,7 +5,7 @@ import { h } from '../../core/view.js';
 import { addPartitions, changeSetting, purposeNotice } from './changes.js';
 import { deleteRecords, deleteTopic } from './deletions.js';
 import { PartitionsTab } from './partitions.js';
-import { blockedNotice, sizes, storageCard } from './storage.js';
+import { backupFigure, backupNotice, blockedNotice, sizes, storageCard } from './storage.js';
 import { lagColumn } from '../groups/lag.js';
 import { produceRecord } from '../records/produce.js';
 import { RecordsTab } from '../records/records.js';
@@ -116,15 +116,18 @@ export function TopicPage({ name, query, overview }) {
   const tier = usePolling(path`tier/status?topic=${name}`, 5000);
   const subjects = useSubjectsOf(name, overview.data?.has_schemas);
   const tiered = tier.data?.partitions ?? [];
+  const backup = tier.data?.backup?.topics[0];
   return [
     pageHeader(name, 'Topic', result.data && actions(result.data)),
     loaded(result, ({ summary, operations, purpose }) => [
       purposeNotice(purpose),
       blockedNotice(tiered),
+      backupNotice(backup),
       figureLine({
         State: badge(summary.state),
         Records: formatCount(use.data?.records),
         ...sizes(summary, tiered),
+        ...backupFigure(backup),
         'Records/s': formatShort(summary.records_per_second),
         'Last write': formatTime(use.data?.last_write_ms),
         Partitions: formatCount(summary.partitions),

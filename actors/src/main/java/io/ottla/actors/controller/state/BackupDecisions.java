@@ -1,0 +1,142 @@
+package io.ottla.actors.controller.state;
+
+import io.ottla.actors.controller.TierChange;
+import io.ottla.actors.metadata.MetadataEvent;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.MirrorImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.actors.metadata.tier.TierEvent;
+import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.metadata.tier.TiersImage;
+import io.ottla.actors.metadata.tier.Tombstone;
+import io.ottla.actors.metadata.tier.TopicBackup;
+import io.ottla.limits.Capability;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+
+/** Decides the changes of the backup's metadata. */
+final class BackupDecisions {
+
+    private BackupDecisions() {}
+
+    static List<MetadataEvent> events(MetadataImage image, int broker, TierChange change) {
+        if (!image.allows(Capability.BACKUP)) {
+            throw new CommandRejectedException(Errors.INVALID_REQUEST, TierSwitch.BACKUP_LEVEL_TOO_LOW);
+        }
+        if (change instanceof TierChange.SwitchCopy wanted) {
+            wanted.leaderEpoch()
+                    .ifPresent(epoch -> requireLeader(image, broker, wanted.topicId(), wanted.partition(), epoch));
+            return changed(switched(image, wanted));
+        } else if (change instanceof TierChange.Loaded loaded) {
+            requireLeader(image, broker, loaded.topicId(), loaded.partition(), loaded.leaderEpoch());
+            return changed(List.of(new TierEvent.LoadChanged(loaded.topicId(), loaded.partition(), Optional.empty())));
+        } else if (change instanceof TierChange.Erase erase) {
+            return changed(erased(image.tiers(), erase.id()));
+        }
+        TierChange.RestoreUser user = (TierChange.RestoreUser) change;
+        ScramMechanism mechanism = ScramMechanism.forMechanismName(user.mechanism());
+        return mechanism == null
+                        || image.security().credential(user.name(), mechanism).isPresent()
+                ? List.of()
+                : List.of(new MetadataEvent.SecurityChanged(
+                        new SecurityEvent.CredentialChanged(user.name(), mechanism, Optional.of(user.keys()))));
+    }
+
+    private static List<TierEvent> switched(MetadataImage image, TierChange.SwitchCopy wanted) {
+        Uuid topicId = wanted.topicId();
+        TiersImage tiers = image.tiers();
+        TopicBackup backup = tiers.backup(topicId);
+        if (image.topics().topic(topicId).isEmpty()
+                || !backup.copy().equals(wanted.from())
+                || tiers.storeId().isEmpty()) {
+            return List.of();
+        }
+        List<TierEvent> events = new ArrayList<>();
+        wanted.from()
+                .map(Copy::id)
+                .filter(id -> !id.equals(topicId))
+                .ifPresent(id -> events.add(tiers.tombstoneOf(id, Optional.of(Tombstone.Kept.REPLACED))));
+        wanted.to()
+                .map(Copy::id)
+                .filter(id -> !id.equals(topicId))
+                .ifPresent(id -> events.add(new TierEvent.TopicSwitched(id, true)));
+        events.add(new TierEvent.BackupChanged(topicId, wanted.to(), backup.origin()));
+        return events;
+    }
+
+    private static List<TierEvent> erased(TiersImage tiers, Uuid id) {
+        Tombstone tombstone = tiers.tombstones().get(id);
+        if (tombstone == null || tombstone.kept().isEmpty()) {
+            return List.of();
+        }
+        if (tiers.isLoadedFrom(id)) {
+            throw new CommandRejectedException(Errors.INVALID_REQUEST, "A topic is still being loaded from this copy.");
+        }
+        return List.of(new TierEvent.TombstoneLeft(id, tombstone.adopted(), tombstone.pointers(), Optional.empty()));
+    }
+
+    /** A tiered topic that comes back takes its objects over. Any other leaves them to their tombstone. */
+    static List<TierEvent> ofKept(MetadataImage image, Optional<Uuid> kept, boolean tiered) {
+        if (kept.isPresent()
+                && kept.map(image.tiers().tombstones()::get)
+                        .flatMap(Tombstone::kept)
+                        .isEmpty()) {
+            throw new CommandRejectedException(
+                    Errors.INVALID_REQUEST, "The copy was erased or brought back meanwhile.");
+        }
+        return kept.filter(id -> tiered).<TierEvent>map(TierEvent.TombstoneRemoved::new).stream()
+                .toList();
+    }
+
+    static List<TierEvent> loads(TopicImage topic, TierChange.Restore restore) {
+        List<TierPointer> pointers = restore.pointers();
+        List<TierEvent> events = new ArrayList<>();
+        events.add(new TierEvent.BackupChanged(
+                topic.id(),
+                Optional.empty(),
+                Optional.of(new TopicBackup.Origin(
+                        restore.origin().stream().findFirst().orElse(""),
+                        pointers.get(0).next()))));
+        for (int number = 0; number < pointers.size(); number++) {
+            if (pointers.get(number).next() > 0) {
+                events.add(new TierEvent.LoadChanged(topic.id(), number, Optional.of(pointers.get(number))));
+            }
+        }
+        return events;
+    }
+
+    static List<MetadataEvent> paused(MetadataImage image, Uuid topicId, TierChange.Mirror mirror) {
+        return new MirrorDraft(image.topics().topic(topicId).orElseThrow(), mirror.link(), mirror.sourceTopicId())
+                .changeAll(MirrorImage.State.PAUSED, 1, state -> state.withSyncedAt(mirror.syncedAtMs()));
+    }
+
+    static void requireCopy(MetadataImage image, Uuid topicId, Uuid copyId) {
+        if (image.tiers()
+                .backup(topicId)
+                .copy()
+                .filter(copy -> copy.id().equals(copyId))
+                .isEmpty()) {
+            throw new CommandRejectedException(Errors.UNKNOWN_TOPIC_OR_PARTITION, "The topic has another copy by now.");
+        }
+    }
+
+    static void requireLeader(MetadataImage image, int broker, Uuid topicId, int number, int leaderEpoch) {
+        if (image.topics()
+                .topic(topicId)
+                .flatMap(topic -> topic.partition(number))
+                .filter(partition -> partition.leader() == broker && partition.leaderEpoch() == leaderEpoch)
+                .isEmpty()) {
+            throw new CommandRejectedException(Errors.FENCED_LEADER_EPOCH, "The partition has a newer leader epoch.");
+        }
+    }
+
+    private static List<MetadataEvent> changed(List<TierEvent> changes) {
+        return changes.isEmpty() ? List.of() : List.of(new MetadataEvent.TiersChanged(changes));
+    }
+}

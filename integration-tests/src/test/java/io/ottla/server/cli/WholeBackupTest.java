@@ -1,0 +1,455 @@
+package io.ottla.server.cli;
+
+import static io.ottla.integration.tier.TieredTopic.PATIENCE;
+import static io.ottla.integration.tier.TieredTopic.files;
+import static io.ottla.integration.tier.TieredTopic.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.integration.tier.TieredTopic;
+import io.ottla.testkit.OttlaCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The backup of a running cluster, as docs/backup.md has it: the drill, a lost cluster, deleted topics and a store that fails. */
+@Tag("system")
+@Tag("part:tier")
+class WholeBackupTest {
+    private static final String KEY = "rW3s0n1Yc2p7Hq9kV5mZ8xB4tL6dF0gJ";
+    private static final String PASSWORD = "a-password-of-the-database";
+    private static final ConfigResource BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    private static final Map<String, String> COMPACTED = Map.of("cleanup.policy", "compact");
+
+    @TempDir
+    Path folder;
+
+    private Path store() {
+        return folder.resolve("store");
+    }
+
+    private OttlaCluster.Builder nodes() throws IOException {
+        return TieredTopic.nodesWithStore(Files.createDirectories(store()))
+                .set("ottla.backup.enable", "true")
+                .set("ottla.backup.exclude", "scratch-.*")
+                .set("offsets.topic.num.partitions", "1")
+                .set("transaction.state.log.num.partitions", "1")
+                .set("share.coordinator.state.topic.num.partitions", "1");
+    }
+
+    /** A cluster, and its operator. */
+    private record Site(OttlaCluster cluster, Admin admin) implements AutoCloseable {
+        static Site of(OttlaCluster.Builder nodes) {
+            OttlaCluster cluster = nodes.start();
+            return new Site(cluster, Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers())));
+        }
+
+        String tier(int exitCode, String line) {
+            return new Operator(cluster).tier(1, exitCode, line);
+        }
+
+        String restore() throws Exception {
+            return "restore --execute --from "
+                    + admin.describeCluster().clusterId().get();
+        }
+
+        void create(String topic, int partitions, Map<String, String> settings) throws Exception {
+            admin.createTopics(List.of(new NewTopic(topic, partitions, (short) cluster.size()).configs(settings)))
+                    .all()
+                    .get();
+        }
+
+        void delete(String topic) throws Exception {
+            admin.deleteTopics(List.of(topic)).all().get();
+        }
+
+        Producer<String, String> producer(Map<String, Object> more) {
+            return new TieredTopic(cluster, admin, "").producer(more);
+        }
+
+        /** What a consumer gets of a topic, with each partition's first and last offset. */
+        List<String> read(String topic) {
+            try (Consumer<String, String> consumer = new KafkaConsumer<>(
+                    Map.of("bootstrap.servers", cluster.bootstrapServers(), "isolation.level", "read_committed"),
+                    new StringDeserializer(),
+                    new StringDeserializer())) {
+                List<TopicPartition> partitions = await()
+                        .atMost(PATIENCE)
+                        .pollInSameThread()
+                        .until(() -> consumer.partitionsFor(topic), some -> !some.isEmpty())
+                        .stream()
+                        .map(one -> new TopicPartition(topic, one.partition()))
+                        .toList();
+                Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+                List<String> found = new ArrayList<>();
+                consumer.beginningOffsets(partitions)
+                        .forEach((one, start) -> found.add(one.partition() + " has " + start + " to " + ends.get(one)));
+                consumer.assign(partitions);
+                consumer.seekToBeginning(partitions);
+                await().atMost(PATIENCE)
+                        .pollInSameThread()
+                        .pollInterval(Duration.ofMillis(1))
+                        .until(() -> {
+                            consumer.poll(Duration.ofMillis(50))
+                                    .forEach(one -> found.add(one.partition() + "@" + one.offset() + " "
+                                            + one.timestamp() + " " + one.key() + "=" + one.value()));
+                            return partitions.stream().allMatch(one -> consumer.position(one) >= ends.get(one));
+                        });
+                return found.stream().sorted().toList();
+            }
+        }
+
+        void commit(String group, String topic, long offset) throws Exception {
+            admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
+                    .all()
+                    .get();
+        }
+
+        long offset(String group, String topic) throws Exception {
+            return admin.listConsumerGroupOffsets(group)
+                    .partitionsToOffsetAndMetadata()
+                    .get()
+                    .get(new TopicPartition(topic, 0))
+                    .offset();
+        }
+
+        void deleteBefore(String topic, long offset) throws Exception {
+            new TieredTopic(cluster, admin, topic).deleteBefore(offset);
+        }
+
+        void send(String topic, int count) {
+            new TieredTopic(cluster, admin, topic).write(0, count);
+        }
+
+        @Override
+        public void close() {
+            admin.close();
+            cluster.close();
+        }
+    }
+
+    private boolean storeHas(String text) {
+        return files(store(), "").stream().anyMatch(file -> {
+            try {
+                return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
+            } catch (IOException deletedMeanwhile) {
+                return false;
+            }
+        });
+    }
+
+    @Test
+    void aLostClusterComesBackWhole() throws Exception {
+        String restore;
+        Map<String, List<String>> records = new HashMap<>();
+        try (Site source = Site.of(OttlaCluster.builder())) {
+            source.create("copied", 1, Map.of());
+            source.send("copied", 50);
+            try (Site old = Site.of(nodes().set("ottla.backup.key", KEY))) {
+                restore = old.restore();
+                fill(old, source);
+                assertThat(old.tier(0, "flush")).contains("done topic orders", "settings and links are saved");
+                assertThat(old.tier(0, "status"))
+                        .contains(
+                                "orders clear",
+                                "old-connect-configs encrypted",
+                                "scratch-1 left out",
+                                "events tiered",
+                                "The backup is whole up to 20");
+                assertThat(old.tier(0, "check --records"))
+                        .contains("ok topic table: 1 partition", "compared with the cluster");
+                for (String topic : List.of("orders", "table", "empty", "events", "old-connect-configs", "copied")) {
+                    records.put(topic, old.read(topic));
+                }
+            }
+            assertThat(storeHas("order 2999")).isTrue();
+            assertThat(storeHas(PASSWORD)).isFalse();
+            try (Site wrong = Site.of(nodes().set("ottla.backup.key", KEY + "x"))) {
+                assertThat(wrong.tier(1, restore.replace(" --execute", "")))
+                        .contains(
+                                "failed topic old-connect-configs: it is left out, because it is encrypted and this node has another ottla.backup.key",
+                                "failed secrets");
+                assertThat(wrong.admin.listTopics().names().get()).doesNotContain("orders");
+            }
+            try (Site fresh = Site.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
+                assertThat(fresh.tier(0, restore))
+                        .contains("nothing is repeated", "scratch-1: it was not backed up", "restored users: 1 user");
+                records.forEach((topic, expected) ->
+                        assertThat(fresh.read(topic)).as(topic).isEqualTo(expected));
+                assertState(fresh);
+                source.send("copied", 10);
+                assertThat(mirror(fresh, "status east")).contains("PAUSED");
+                mirror(fresh, "resume east --all");
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(fresh.read("copied")).isEqualTo(source.read("copied")));
+                assertThat(fresh.tier(0, restore))
+                        .contains("topic orders: it is restored already")
+                        .doesNotContain("failed");
+                fresh.send("table", 1);
+                assertThat(fresh.tier(0, "flush")).contains("done topic table");
+                fresh.tier(0, "check --records");
+            }
+        }
+    }
+
+    private static String mirror(Site site, String line) {
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> Ran.command("mirror link " + line + " --url " + site.cluster.httpUrl(1), ""),
+                        ran -> ran.exitCode() == 0)
+                .output();
+    }
+
+    private static void fill(Site site, Site source) throws Exception {
+        site.create("orders", 2, Map.of("segment.bytes", "1048576"));
+        site.create("table", 1, COMPACTED);
+        site.create("empty", 3, Map.of());
+        site.create("old-connect-configs", 1, COMPACTED);
+        site.create("scratch-1", 1, Map.of());
+        TieredTopic.create(site.cluster, site.admin, "events", List.of(1)).write(0, 1_500);
+        try (Producer<String, String> producer = site.producer(Map.of("transactional.id", "writer"))) {
+            producer.initTransactions();
+            for (int round = 0; round < 6; round++) {
+                producer.beginTransaction();
+                for (int number = 500 * round; number < 500 * round + 500; number++) {
+                    producer.send(new ProducerRecord<>("orders", number % 2, "order " + number, "x".repeat(2_000)));
+                    producer.send(new ProducerRecord<>(
+                            "table", "key " + number % 40, number % 7 == 0 ? null : "value " + number));
+                }
+                producer.flush();
+                if (round % 3 == 1) {
+                    producer.abortTransaction();
+                } else {
+                    producer.commitTransaction();
+                }
+            }
+        }
+        site.deleteBefore("orders", 7);
+        site.cluster.send("old-connect-configs", "connector-db", PASSWORD);
+        site.commit("readers", "orders", 123);
+        site.admin
+                .alterShareGroupOffsets("workers", Map.of(new TopicPartition("orders", 1), 45L))
+                .all()
+                .get();
+        site.admin
+                .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                        "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
+                .all()
+                .get();
+        site.admin
+                .incrementalAlterConfigs(Map.of(
+                        BROKERS,
+                        List.of(new AlterConfigOp(
+                                new ConfigEntry("message.max.bytes", "2000000"), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+        mirror(
+                site,
+                "create east --source " + source.cluster.bootstrapServers() + " --topics copied --set ssl.key.password="
+                        + PASSWORD);
+        await().atMost(PATIENCE)
+                .until(() -> site.admin.listTopics().names().get().contains("copied")
+                        && site.read("copied").size() == 51);
+    }
+
+    private static void assertState(Site site) throws Exception {
+        assertThat(site.offset("readers", "orders")).isEqualTo(123);
+        assertThat(site.admin
+                        .listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                        .all()
+                        .get()
+                        .get("workers")
+                        .get(new TopicPartition("orders", 1))
+                        .startOffset())
+                .isEqualTo(45);
+        assertThat(site.admin.describeUserScramCredentials().users().get()).containsExactly("alice");
+        assertThat(site.admin
+                        .describeConfigs(List.of(BROKERS))
+                        .all()
+                        .get()
+                        .get(BROKERS)
+                        .get("message.max.bytes")
+                        .value())
+                .isEqualTo("2000000");
+        assertThat(setting(site, "table", "cleanup.policy")).isEqualTo("compact");
+    }
+
+    private static String setting(Site site, String topic, String name) throws Exception {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return site.admin
+                .describeConfigs(List.of(resource))
+                .all()
+                .get()
+                .get(resource)
+                .get(name)
+                .value();
+    }
+
+    @Test
+    void aRestoreOfARunningClusterRepeatsWorkAndSkipsNone() throws Exception {
+        String restore;
+        try (Site old = Site.of(nodes())) {
+            restore = old.restore();
+            for (String topic : List.of("rows", "app-counts-repartition", "short")) {
+                old.create(topic, 1, Map.of());
+                old.send(topic, 10);
+            }
+            old.create("my-offsets", 1, COMPACTED);
+            old.create("my-connect-configs", 1, COMPACTED);
+            old.cluster.send("my-connect-configs", "connector-db", PASSWORD);
+            old.admin
+                    .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
+                            "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
+                    .all()
+                    .get();
+            for (int end = 10; end <= 30; end += 10) {
+                old.cluster.send("my-offsets", "[\"db\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
+                old.commit("app", "rows", end);
+                // At the second state, the application has yet to read five records, which it then deletes.
+                old.commit("app", "app-counts-repartition", end == 20 ? 15 : end);
+                old.commit("slow", "short", 2);
+                if (end < 30) {
+                    old.tier(0, "flush");
+                    old.send("rows", 10);
+                    old.send("app-counts-repartition", 10);
+                }
+            }
+            old.deleteBefore("app-counts-repartition", 30);
+            old.deleteBefore("short", 6);
+            for (String topic : List.of("my-offsets", "app-counts-repartition", "short")) {
+                old.tier(0, "flush --topic " + topic);
+            }
+            assertThat(old.tier(0, "status")).contains("my-connect-configs lacks key");
+        }
+        assertThat(storeHas(PASSWORD)).isFalse();
+        try (Site fresh = Site.of(nodes())) {
+            assertThat(fresh.tier(0, restore))
+                    .contains(
+                            "so its backup lacks 1 user, topic my-connect-configs",
+                            "group app: it repeats work, so it may write or count records twice",
+                            "group slow: it may not have read the offsets 2 to 5 of short-0",
+                            "connect my-offsets: its connectors stay stopped");
+            assertThat(fresh.read("rows")).contains("0 has 0 to 20");
+            assertThat(fresh.offset("app", "rows")).isEqualTo(10);
+            assertThat(fresh.offset("slow", "short")).isEqualTo(6);
+            assertThat(fresh.read("my-offsets")).hasSize(2).anyMatch(one -> one.endsWith("{\"row\":10}"));
+        }
+    }
+
+    @Test
+    void aDeletedTopicComesBackUntilItIsErased() throws Exception {
+        try (Site site = Site.of(nodes().brokers(2).set("ottla.backup.interval.ms", "200"))) {
+            site.create("orders", 2, Map.of("retention.ms", "86400000"));
+            site.cluster.send("orders", "customer", "to be forgotten");
+            site.send("orders", 2_000);
+            TieredTopic events = TieredTopic.create(site.cluster, site.admin, "events", List.of(1, 2))
+                    .write(0, 3_000);
+            site.tier(0, "flush");
+            List<String> orders = site.read("orders");
+            site.delete("orders");
+            site.delete("events");
+            site.create("orders", 1, Map.of());
+            assertThat(site.tier(0, "undelete"))
+                    .contains("topic orders: copy ", "deleted at 20", "2001 offsets, kept until 20", "topic events");
+            assertThat(site.tier(1, "undelete --topic orders --execute")).contains("choose another with --as");
+            assertThat(site.tier(1, "undelete --topic never --execute")).contains("keeps no such copy");
+            assertThat(site.tier(0, "undelete --topic orders --as orders-old --execute"))
+                    .contains("until you run 'ottla topic alter orders-old --config retention.ms=86400000'");
+            assertThat(site.read("orders-old")).isEqualTo(orders);
+            assertThat(setting(site, "orders-old", "retention.ms")).isEqualTo("-1");
+            site.tier(0, "undelete --topic events --execute");
+            assertThat(events.write(3_000, 3_010).readFrom(0)).isEqualTo(numbers(0, 3_010));
+
+            site.tier(0, "flush");
+            site.delete("orders-old");
+            assertThat(site.tier(0, "erase --topic orders")).contains("planned topic orders");
+            site.tier(0, "erase --topic orders --execute");
+            assertThat(site.tier(1, "undelete --topic orders --as again")).contains("keeps no such copy");
+            assertThat(storeHas("to be forgotten")).isTrue();
+            site.admin
+                    .incrementalAlterConfigs(Map.of(
+                            BROKERS,
+                            List.of(new AlterConfigOp(
+                                    new ConfigEntry("ottla.backup.retention.ms", "1000"), AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+            await().atMost(PATIENCE).until(() -> !storeHas("to be forgotten"));
+            site.tier(0, "check --records");
+            assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_010));
+        }
+    }
+
+    @Test
+    void theLogWinsOverAStoreThatFails() throws Exception {
+        String restore;
+        try (Site site = Site.of(nodes().set("ottla.backup.interval.ms", "200"))) {
+            restore = site.restore();
+            site.create("orders", 1, Map.of("segment.bytes", "1048576"));
+            site.create("gone", 1, Map.of());
+            site.send("gone", 5);
+            site.send("orders", 1_500);
+            site.tier(0, "flush");
+            site.delete("gone");
+            await().atMost(PATIENCE)
+                    .until(() -> files(store(), "").stream()
+                            .anyMatch(file -> file.toString().contains("/retired/DELETED")));
+            Path away = Files.move(store(), folder.resolve("away"));
+            site.send("orders", 1_500);
+            site.deleteBefore("orders", 1_000);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(site.tier(0, "status --topic orders")).contains("partition 0: "));
+            Files.move(away, store());
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "status")).doesNotContain("PROBLEM"));
+            site.tier(0, "flush");
+
+            TieredTopic.flipABit(files(store(), ".log").stream()
+                    .max(Comparator.comparing(file -> file.toFile().lastModified()))
+                    .orElseThrow());
+            assertThat(site.tier(1, "check --records"))
+                    .contains("failed partition orders-0", "tier repair --topic orders --records");
+            assertThat(site.tier(0, "repair --topic orders --records --execute"))
+                    .contains("made anew from the logs");
+            site.tier(0, "flush");
+            site.tier(0, "check --records");
+            assertThat(site.tier(0, "undelete")).contains("topic orders: copy ", "replaced at");
+        }
+        try (Site fresh = Site.of(nodes())) {
+            assertThat(fresh.tier(0, restore))
+                    .contains("a deleted topic or a former copy, gone; --topic brings it back");
+            assertThat(fresh.admin.listTopics().names().get())
+                    .contains("orders")
+                    .doesNotContain("gone");
+            assertThat(fresh.read("orders")).hasSize(2_001).contains("0 has 1000 to 3000");
+            fresh.tier(0, restore + " --topic gone");
+            assertThat(fresh.read("gone")).hasSize(6);
+        }
+    }
+}

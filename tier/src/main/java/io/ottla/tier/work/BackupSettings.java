@@ -1,0 +1,121 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.tier.format.BackupKey;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.internals.Topic;
+
+/**
+ * What one node's settings say of the backup.
+ *
+ * @param keepMs how long a deleted topic or a replaced copy stays
+ * @param fault what is wrong with them
+ */
+public record BackupSettings(
+        boolean enabled,
+        Optional<Pattern> excluded,
+        Optional<Pattern> encrypted,
+        Optional<BackupKey> key,
+        String keyId,
+        long intervalMs,
+        long keepMs,
+        Optional<String> fault) {
+    /** The setting that switches it on. */
+    public static final String ENABLE = "ottla.backup.enable";
+    /** The setting with the operator's key. */
+    public static final String KEY = "ottla.backup.key";
+
+    private static final int LEAST_KEY_CHARS = 32;
+    private static final Pattern CONNECT_CONFIGS = Pattern.compile("(?i).*connect.*configs?");
+
+    /** How the store gets a topic. */
+    public enum Treatment {
+        /** The backup is off or excludes it, or the saved state stands for it. */
+        LEFT_OUT,
+        LACKS_KEY,
+        TIERED,
+        CLEAR,
+        ENCRYPTED;
+
+        /** Whether the topic has a copy beside its log. */
+        public boolean copies() {
+            return this == CLEAR || this == ENCRYPTED;
+        }
+    }
+
+    /** Reads them. */
+    public static BackupSettings of(BrokerSettings settings) {
+        Optional<String> text = settings.findSecret(KEY).map(String::strip);
+        Optional<BackupKey> key =
+                text.filter(one -> one.length() >= LEAST_KEY_CHARS).map(BackupKey::new);
+        return new BackupSettings(
+                settings.getBoolean(ENABLE),
+                pattern(settings, "ottla.backup.exclude"),
+                pattern(settings, "ottla.backup.encrypt.topics"),
+                key,
+                key.map(BackupKey::id).orElse(""),
+                settings.getLong("ottla.backup.interval.ms"),
+                settings.getLong("ottla.backup.retention.ms"),
+                text.filter(one -> key.isEmpty())
+                        .map(one -> KEY + " has fewer than " + LEAST_KEY_CHARS
+                                + " characters, so secrets are left out; 'openssl rand -base64 32' makes a key"));
+    }
+
+    private static Optional<Pattern> pattern(BrokerSettings settings, String name) {
+        return settings.findString(name)
+                .map(String::strip)
+                .filter(text -> !text.isEmpty())
+                .map(Pattern::compile);
+    }
+
+    /** Whether a topic's records are never copied, because a saved state has what they stand for. */
+    public static boolean isState(String topic) {
+        return Topic.isInternal(topic) || topic.startsWith("_ottla_") || topic.equals("_schemas");
+    }
+
+    /** How the store is to get this topic. */
+    public Treatment treatment(MetadataImage image, TopicImage topic) {
+        String name = topic.name();
+        boolean tiered = image.tiers().topic(topic.id()).enabled();
+        if (!enabled || matches(excluded, name) || (isState(name) && !tiered)) {
+            return Treatment.LEFT_OUT;
+        }
+        if (tiered) {
+            return Treatment.TIERED;
+        }
+        // Connect's config topic holds passwords. A node names its placement topic after it.
+        if (matches(encrypted, name)
+                || CONNECT_CONFIGS.matcher(name).matches()
+                || image.topics().topic(name + "-placement").isPresent()) {
+            return key.isPresent() ? Treatment.ENCRYPTED : Treatment.LACKS_KEY;
+        }
+        return Treatment.CLEAR;
+    }
+
+    private static boolean matches(Optional<Pattern> pattern, String name) {
+        return pattern.filter(one -> one.matcher(name).matches()).isPresent();
+    }
+
+    /** The copy that a topic is to have. One that is not tiered gets this id. */
+    public Optional<Copy> copy(Treatment treatment, Uuid topicId, Uuid id) {
+        return switch (treatment) {
+            case LEFT_OUT, LACKS_KEY -> Optional.empty();
+            case TIERED -> Optional.of(new Copy(topicId, ""));
+            case CLEAR -> Optional.of(new Copy(id, ""));
+            case ENCRYPTED -> Optional.of(new Copy(id, keyId));
+        };
+    }
+
+    /** Whether a topic has the kind of copy that it is to have. */
+    public boolean fits(Treatment treatment, Uuid topicId, Optional<Copy> present) {
+        return present.equals(copy(
+                treatment,
+                topicId,
+                present.map(Copy::id).filter(id -> !id.equals(topicId)).orElse(Uuid.ZERO_UUID)));
+    }
+}

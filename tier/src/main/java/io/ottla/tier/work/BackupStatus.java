@@ -1,0 +1,47 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.WarningKind;
+import io.ottla.tier.state.Blockage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicIdPartition;
+
+/**
+ * How a node's work on the backup stands.
+ *
+ * @param fault what is wrong with its settings or the cluster's level
+ * @param partitions those that it leads and copies. Tiered ones are not among them
+ */
+public record BackupStatus(Optional<String> fault, List<BackupStatus.Partition> partitions) {
+    /** Of a node without a backup. */
+    public static final BackupStatus NONE = new BackupStatus(Optional.empty(), List.of());
+
+    /**
+     * One partition.
+     *
+     * @param wholeMs the store has all its records from before this wall time; 0 until it has been whole once
+     * @param lagMs the time since then, or since this leader began
+     */
+    public record Partition(TopicIdPartition id, long wholeMs, long lagMs, Optional<Blockage> blockage) {}
+
+    /** The greatest lag. */
+    public long lagMs() {
+        return partitions.stream().mapToLong(Partition::lagMs).max().orElse(0);
+    }
+
+    void look(long nowMs, boolean storeFails, Consumer<Finding> found) {
+        fault.ifPresent(text -> found.accept(Finding.of(WarningKind.TIERED_STORAGE, "the backup", text, 0)));
+        for (Partition partition : partitions) {
+            partition
+                    .blockage()
+                    .filter(one -> one.isWorrying(nowMs) && !storeFails)
+                    .ifPresent(one -> found.accept(Finding.of(
+                            WarningKind.TIERED_STORAGE,
+                            partition.id().topicPartition(),
+                            "cannot be backed up: " + one.text(),
+                            nowMs - one.sinceMs())));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.ottla.tier.work;
+
+import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.state.TierSwitch;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.tier.TopicBackup;
+import io.ottla.limits.Capability;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/** A node's work on the backup: it finds the partitions that the node leads, and has each looked at. Used by the worker's thread. */
+final class Backups {
+    private final Shared shared;
+    private final WorkerHost host;
+    private final Janitor janitor;
+    private final Map<TopicIdPartition, BackupPartition> led = new ConcurrentHashMap<>();
+
+    private Map<Uuid, BackupTopic> topics = Map.of();
+    private MetadataImage placement = MetadataImage.EMPTY;
+    private BrokerSettings given;
+    private volatile BackupSettings settings;
+
+    Backups(Shared shared, Janitor janitor) {
+        this.shared = shared;
+        this.host = shared.host();
+        this.janitor = janitor;
+        this.given = host.settings();
+        this.settings = BackupSettings.of(given);
+    }
+
+    void tend() {
+        place(host.image());
+        led.keySet().forEach(this::look);
+    }
+
+    private void look(TopicIdPartition id) {
+        BackupPartition partition = led.get(id);
+        BackupTopic topic = topics.get(id.topicId());
+        if (partition != null && topic != null) {
+            partition.look(topic);
+        }
+    }
+
+    /** Copies what the logs have now; of one topic, if one is named. */
+    void flush(Optional<String> topic) {
+        place(host.image());
+        led.forEach((id, partition) -> {
+            if (topic.map(id.topic()::equals).orElse(true)) {
+                partition.flush();
+                look(id);
+            }
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // settings and metadata are replaced when they change
+    private void place(MetadataImage image) {
+        if (image.hasPlacementOf(placement)
+                && image.tiers().backups() == placement.tiers().backups()
+                && host.settings() == given) {
+            return;
+        }
+        placement = image;
+        if (host.settings() != given) {
+            given = host.settings();
+            settings = BackupSettings.of(given);
+            topics = Map.of();
+        }
+        Map<Uuid, BackupTopic> described = new HashMap<>();
+        Map<TopicIdPartition, Integer> epochs = new HashMap<>();
+        if (image.allows(Capability.BACKUP)
+                && (settings.enabled() || !image.tiers().backups().isEmpty())) {
+            for (TopicImage topic : image.topics().all()) {
+                for (PartitionImage partition : topic.partitions()) {
+                    if (partition.leader() == host.nodeId() && concerns(image, topic)) {
+                        described.computeIfAbsent(
+                                topic.id(), id -> BackupTopic.of(image, topic, given, settings, topics.get(id)));
+                        epochs.put(
+                                new TopicIdPartition(topic.id(), partition.partition(), topic.name()),
+                                partition.leaderEpoch());
+                    }
+                }
+            }
+        }
+        topics = described;
+        led.forEach((id, partition) -> {
+            if (epochs.getOrDefault(id, -1) != partition.leaderEpoch()) {
+                partition.end();
+                led.remove(id);
+            }
+        });
+        epochs.forEach((id, epoch) -> led.computeIfAbsent(
+                id,
+                unused -> new BackupPartition(shared, janitor, id, epoch, () -> {
+                    place(host.image());
+                    look(id);
+                })));
+    }
+
+    private boolean concerns(MetadataImage image, TopicImage topic) {
+        TopicBackup backup = image.tiers().backup(topic.id());
+        return backup.copy().isPresent()
+                || !backup.loads().isEmpty()
+                || (settings.enabled() && !BackupSettings.isState(topic.name()));
+    }
+
+    /** From any thread. */
+    BackupSettings settings() {
+        return settings;
+    }
+
+    /** From any thread. */
+    BackupStatus status() {
+        Optional<String> fault = host.image().allows(Capability.BACKUP)
+                ? settings.fault()
+                : Optional.of(TierSwitch.BACKUP_LEVEL_TOO_LOW);
+        return new BackupStatus(
+                fault.filter(any -> settings.enabled()),
+                led.values().stream()
+                        .flatMap(partition -> partition.status().stream())
+                        .toList());
+    }
+}
