@@ -1,5 +1,6 @@
 package io.ottla.benchmarks;
 
+import io.ottla.benchmarks.broker.BackupCost;
 import io.ottla.benchmarks.broker.Compaction;
 import io.ottla.benchmarks.broker.DurableLoad;
 import io.ottla.benchmarks.broker.Failover;
@@ -58,6 +59,7 @@ final class Catalogue implements Iterable<String> {
         ALL.put("transactions", Transactions::measure);
         ALL.put("queues", Queues::measure);
         ALL.put("tiered", Tiered::measure);
+        ALL.put("backup", BackupCost::measure);
         ALL.put("rebalances", Rebalances::measure);
         ALL.put("idle-groups", GroupLoad::compare);
         ALL.put("compaction", Compaction::measure);
