@@ -26,4 +26,5 @@ module.exports = async function watchStorage(tab) {
   });
   await tab.visit('topics', { name: 'archive' });
   await tab.seesOrReloads('from afar');
+  await tab.seesOrReloads('Backed up to');
 };

@@ -27,6 +27,7 @@ class ConsoleIT {
                 .with("ottla.http.basic.users.file", users.toString())
                 .with("remote.log.storage.system.enable", "true")
                 .with("ottla.tier.url", folder.resolve("store").toUri().toString())
+                .with("ottla.backup.enable", "true")
                 .with("offsets.topic.num.partitions", "3")
                 .with("transaction.state.log.num.partitions", "3");
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(3, settings)) {

@@ -42,7 +42,9 @@ const NOT_COPIED = { left_out: 'left out', lacks_key: 'left out: no key' };
 
 /** Up to when the backup is whole, for a line of figures. It takes the whole backup, or a topic's row. */
 export const backupFigure = (backup) =>
-  backup && { 'Backed up to': NOT_COPIED[backup.copy] ?? (backup.whole_ms ? formatTime(backup.whole_ms) : 'not whole') };
+  backup && {
+    'Backed up to': NOT_COPIED[backup.copy] ?? (backup.whole_ms ? formatTime(backup.whole_ms) : 'not whole'),
+  };
 
 export function backupNotice(row) {
   if (row?.loading > 0) return notice('warning', 'The topic is being loaded from the backup.', row.problem);
