@@ -44,7 +44,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final ToLongFunction<String> generation;
     private final IntSupplier skippedIds;
     private final SchemaReader schemas = new SchemaReader();
-    private @Nullable SchemaLog log;
+    private volatile @Nullable SchemaLog log;
     private final RegistryRoom room;
     private @Nullable ThreadPoolExecutor workers;
     private boolean closed;
@@ -101,8 +101,9 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /** What is known without asking the cluster. What is found in it is true; what is not may still be there. */
-    public synchronized RegistryImage seen() {
-        return log == null ? RegistryImage.EMPTY : log.seen();
+    public RegistryImage seen() {
+        SchemaLog begun = log;
+        return begun == null ? RegistryImage.EMPTY : begun.seen();
     }
 
     /** The id of the cluster, once the registry has reached it. */

@@ -12,6 +12,7 @@ import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.Part;
 import io.ottla.parts.Trouble;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.records.Contracts;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.net.PortSecurity;
 import io.ottla.protocol.outbound.connection.ClusterTls;
@@ -19,6 +20,7 @@ import io.ottla.protocol.outbound.connection.Sockets;
 import io.ottla.protocol.quota.Quotas;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.check.CheckPart;
+import io.ottla.server.contract.NodeContracts;
 import io.ottla.server.health.BrokerHealth;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
@@ -91,7 +93,11 @@ final class NodeHttp {
      *
      * @param front where the node's own HTTP port listens, when all of them do
      */
-    record Started(CompletionStage<HostAndPort> front, SecurityWarnings warnings, List<HealthCheck> logins) {}
+    record Started(
+            CompletionStage<HostAndPort> front,
+            SecurityWarnings warnings,
+            List<HealthCheck> logins,
+            Contracts contracts) {}
 
     /**
      * Starts it on every address it has.
@@ -137,6 +143,8 @@ final class NodeHttp {
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));
         }
+        NodeContracts contracts =
+                resources.add(new NodeContracts(parts.context("contracts", clients, advertised), Broker.of(broker)));
         SecretSteps secret = new SecretSteps(Broker.of(broker));
         secret.start(system, peers::signAgain);
         LinkCertificates links = LinkCertificates.start(system, Broker.of(broker));
@@ -181,7 +189,10 @@ final class NodeHttp {
                 .map(CompletionStage::toCompletableFuture)
                 .toArray(CompletableFuture[]::new);
         return new Started(
-                front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound), warnings, loginChecks);
+                front.thenCombine(CompletableFuture.allOf(others), (bound, ignored) -> bound),
+                warnings,
+                loginChecks,
+                contracts.checks());
     }
 
     /**

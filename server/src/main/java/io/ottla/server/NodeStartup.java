@@ -198,7 +198,7 @@ final class NodeStartup {
         if (!secured) {
             security.start(Broker.of(broker));
         }
-        KafkaPorts.serve(node.port(), broker, security, metrics);
+        KafkaPorts.serve(node.port(), broker, security, metrics, started.contracts());
         if (!isBrokerless()) {
             tiers.start();
         }

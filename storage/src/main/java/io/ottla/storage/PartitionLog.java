@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One partition's log: a list of segments, of which the last is appended to.
@@ -130,6 +131,11 @@ public final class PartitionLog implements AutoCloseable {
      * must not be reused.
      */
     public AppendResult appendAsLeader(MemoryRecords records, AppendContext append) {
+        return appendAsLeader(records, append, null);
+    }
+
+    /** The same for a batch to which the caller may object. The objection is the answer only if the batch would be written, so never for a duplicate. */
+    public AppendResult appendAsLeader(MemoryRecords records, AppendContext append, @Nullable Rejected objection) {
         requireOpen();
         ByteBuffer buffer = records.buffer();
         Validation validation = log.context.validators().get().validate(buffer, append, log.config, log.endOffset);
@@ -144,6 +150,9 @@ public final class PartitionLog implements AutoCloseable {
         Optional<AppendResult> decided = ProducerGate.check(chunk, append, log);
         if (decided.isPresent()) {
             return decided.get();
+        }
+        if (objection != null) {
+            return objection;
         }
         if (!writer.write(chunk, append.nowMs())) {
             // A retry with this buffer is validated as a client's batch, so the offset and epoch are reset.

@@ -206,7 +206,7 @@ final class Leading extends LeaderRole {
     }
 
     private void refuse(Partition.Append append, AppendResult.Rejected rejected, boolean behindRefused) {
-        if (rejected.reason() == Rejection.NO_SPACE) {
+        if (rejected.reason() == Rejection.NO_SPACE || rejected.reason() == Rejection.CONTRACT_UNDECIDED) {
             log.refuseForNow(append, refused(rejected));
         } else if (rejected.reason() == Rejection.TOO_MANY_PRODUCERS) {
             LimitRefusals.PRODUCER_MEMORY.add();

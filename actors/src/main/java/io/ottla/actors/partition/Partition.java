@@ -13,6 +13,7 @@ import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogCompaction;
 import io.ottla.storage.RepairChange;
 import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.producer.ProducerStateSummary;
@@ -90,6 +91,7 @@ public final class Partition {
      * @param leaderEpoch the leader epoch that the writer expects, or -1 for any (safety rule G1)
      * @param check verifies that the transaction of a client's batch is open; null without a transaction, or to skip the verification
      * @param deadlineMs the {@code Uptime} at which the writer's request times out; {@link #NO_DEADLINE} for a writer that waits
+     * @param objection why the topic's contract does not admit the batch; a duplicate is acknowledged nevertheless
      * @param reply takes the answer, always given, also for acks=0
      */
     public record Append(
@@ -99,10 +101,23 @@ public final class Partition {
             int leaderEpoch,
             @Nullable TransactionCheck check,
             long deadlineMs,
+            AppendResult.@Nullable Rejected objection,
             Reply<AppendReply> reply)
             implements Command {
         /** Waits for as long as the replica leads. A coordinator must learn what becomes of a batch that is in the log. */
         public static final long NO_DEADLINE = Long.MAX_VALUE;
+
+        /** Batches to which no contract objects. */
+        public Append(
+                MemoryRecords records,
+                short requiredAcks,
+                AppendOrigin origin,
+                int leaderEpoch,
+                @Nullable TransactionCheck check,
+                long deadlineMs,
+                Reply<AppendReply> reply) {
+            this(records, requiredAcks, origin, leaderEpoch, check, deadlineMs, null, reply);
+        }
 
         /** Batches without a deadline. */
         public Append(

@@ -115,7 +115,8 @@ final class ReplicaLog implements MirrorLog {
         boolean version2 = check != null && check.addsPartition();
         AppendOrigin origin = version2 ? AppendOrigin.TRANSACTION_2_CLIENT : append.origin();
         return appended(
-                append.records(), log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now)));
+                append.records(),
+                log.appendAsLeader(append.records(), AppendContext.of(origin, leaderEpoch, now), append.objection()));
     }
 
     private AppendResult appended(MemoryRecords records, AppendResult result) {

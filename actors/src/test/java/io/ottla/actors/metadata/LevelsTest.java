@@ -142,6 +142,7 @@ class LevelsTest {
             case WRITE_AHEAD_LANES -> "a write-ahead log on several threads";
             case RESTORE_ORIGINS ->
                 "the origin of a restored topic, and new leader epochs after `tier restore --in-place`";
+            case CONTRACTS -> "[data contracts](data-contracts.md)";
             case LINK_WATCH ->
                 "a link's [accepted losses](reference/links.md#after-a-promote), skipped gaps and deadlines of promotes";
             case BACKUP -> "the [backup](backup.md)";

@@ -8,6 +8,7 @@ import io.ottla.admin.topic.TopicUse;
 import io.ottla.console.monitor.ClusterSample;
 import io.ottla.console.monitor.PartitionHealth;
 import io.ottla.parts.ClusterFacts;
+import io.ottla.parts.ContractCounts;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
 import io.ottla.web.endpoint.Endpoint;
@@ -55,7 +56,8 @@ record TopicViews(Backend backend) {
     record Topic(
             TopicRow summary,
             List<AclOperation> operations,
-            @Nullable String purpose) {}
+            @Nullable String purpose,
+            List<ContractCounts.Count> violations) {}
 
     record PartitionRow(
             int partition,
@@ -146,12 +148,15 @@ record TopicViews(Backend backend) {
 
     private Topic one(Call call) {
         String name = Parameters.topic(call);
+        ClusterFacts.Topic topic = backend.topic(name);
+        ClusterSample sample = backend.monitor().sample();
         return new Topic(
-                row(call, backend.topic(name), backend.monitor().sample()),
+                row(call, topic, sample),
                 OPERATIONS.stream()
                         .filter(operation -> call.rights().may(operation, AclResource.topic(name)))
                         .toList(),
-                TopicPurpose.of(name).orElse(null));
+                TopicPurpose.of(name).orElse(null),
+                sample.violations(name));
     }
 
     private TopicUse use(Call call) {

@@ -1,8 +1,10 @@
 package io.ottla.console.monitor;
 
 import io.ottla.parts.ClusterFacts;
+import io.ottla.parts.ContractCounts;
 import io.ottla.parts.Trouble;
 import io.ottla.web.metrics.ShareStats;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +64,19 @@ public record ClusterSample(long timeMs, Map<Integer, NodeSample> nodes, Map<Int
                 .filter(trouble -> trouble.kind().equals(kind))
                 .map(Trouble::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** What the nodes have found wrong with a topic's records since they started, by cause; the most recent first. */
+    public List<ContractCounts.Count> violations(String topic) {
+        Map<List<Object>, ContractCounts.Count> sums = new HashMap<>();
+        nodes.values().stream()
+                .flatMap(node -> node.contracts().stream())
+                .filter(count -> count.topic().equals(topic))
+                .forEach(count ->
+                        sums.merge(List.of(count.cause(), count.refused()), count, ContractCounts.Count::plus));
+        return sums.values().stream()
+                .sorted(Comparator.comparingLong(ContractCounts.Count::lastMs).reversed())
+                .toList();
     }
 
     /** The bytes of all replicas of a topic. */

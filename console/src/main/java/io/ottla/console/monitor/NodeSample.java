@@ -1,6 +1,7 @@
 package io.ottla.console.monitor;
 
 import io.ottla.parts.ClusterFacts;
+import io.ottla.parts.ContractCounts;
 import io.ottla.parts.NodeTroubles;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;
@@ -39,7 +40,8 @@ public record NodeSample(
         List<ShareStats.Partition> queues,
         @Nullable Long repairs,
         @Nullable Map<String, Long> topicOffsets,
-        List<TrafficHistory.Reading> history) {
+        List<TrafficHistory.Reading> history,
+        List<ContractCounts.Count> contracts) {
     /** Codes that are answers or steps of the protocol. Connect asks all the time whether a group of Kafka's workers exists. */
     private static final Set<String> NO_FAILURES = Set.of(
             "DescribeGroups GROUP_ID_NOT_FOUND",
@@ -65,12 +67,13 @@ public record NodeSample(
     /** A group's lag in one partition; -1 if the partition's end is unknown. */
     public record Lag(String group, String topic, int partition, long records) {}
 
-    /** A node of an earlier release sends no troubles, errors, queues or history. */
+    /** A node of an earlier release sends no troubles, errors, queues, history or contracts. */
     public NodeSample {
         troubles = Objects.requireNonNullElse(troubles, List.of());
         errors = Objects.requireNonNullElse(errors, Map.of());
         queues = Objects.requireNonNullElse(queues, List.of());
         history = Objects.requireNonNullElse(history, List.of());
+        contracts = Objects.requireNonNullElse(contracts, List.of());
     }
 
     /** Samples this node. Blocks. */
@@ -102,7 +105,8 @@ public record NodeSample(
                 stats.shares().partitions(),
                 stats.replicas().holesRepaired(),
                 offsets(stats),
-                withHistory ? TrafficRecorder.of(node).readings() : List.of());
+                withHistory ? TrafficRecorder.of(node).readings() : List.of(),
+                ContractCounts.of(node).all());
     }
 
     private static Map<String, Long> offsets(BrokerStats stats) {

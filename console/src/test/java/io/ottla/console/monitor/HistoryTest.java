@@ -166,6 +166,7 @@ class HistoryTest {
                 List.of(),
                 0L,
                 Map.of("myTopic", records),
-                history);
+                history,
+                List.of());
     }
 }

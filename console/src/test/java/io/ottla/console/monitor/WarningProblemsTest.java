@@ -69,6 +69,7 @@ class WarningProblemsTest {
                 List.of(),
                 0L,
                 Map.of(),
+                List.of(),
                 List.of());
         return ConsoleJson.MAPPER.readValue(ConsoleJson.MAPPER.writeValueAsBytes(sent), NodeSample.class);
     }

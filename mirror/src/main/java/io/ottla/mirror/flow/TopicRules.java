@@ -1,5 +1,6 @@
 package io.ottla.mirror.flow;
 
+import io.ottla.limits.ContractSettings;
 import io.ottla.mirror.flow.progress.PartitionProgress;
 import io.ottla.mirror.flow.settings.FlowSettings;
 import io.ottla.mirror.flow.settings.Plugins;
@@ -218,6 +219,8 @@ final class TopicRules implements AutoCloseable {
                 && !entry.isSensitive()
                 && !REMOVED_SETTINGS.contains(entry.name())
                 && !TIERING.matcher(entry.name()).matches()
+                // The target's registry may have other ids and subjects, and would refuse the copies.
+                && (!ContractSettings.NAMES.contains(entry.name()) || settings.flag("ottla.contracts.enabled", false))
                 // Under another policy the copy would remove records that the source keeps.
                 && (entry.source() != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG
                         || entry.name().equals(POLICY))

@@ -205,4 +205,20 @@ class TopicRulesTest {
                 new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
                 new AccessControlEntry("User:u", "*", operation, AclPermissionType.ALLOW));
     }
+
+    @Test
+    void copiesAContractOnlyWhenAsked() {
+        Config source = new Config(List.of(new ConfigEntry(
+                "confluent.value.schema.validation",
+                "true",
+                ConfigSource.DYNAMIC_TOPIC_CONFIG,
+                false,
+                false,
+                List.of(),
+                ConfigEntry.ConfigType.BOOLEAN,
+                "")));
+        assertThat(rules.wanted(source)).isEmpty();
+        assertThat(new TopicRules(MirrorFileTest.flow("ottla.contracts.enabled=true")).wanted(source))
+                .containsOnlyKeys("confluent.value.schema.validation");
+    }
 }

@@ -179,6 +179,6 @@ final class Topics {
     }
 
     private static boolean isOttlasOwn(String setting) {
-        return setting.startsWith("ottla.");
+        return setting.startsWith("ottla.") || setting.startsWith("confluent.");
     }
 }

@@ -60,6 +60,8 @@ public enum Capability {
     RESTORE_ORIGINS(5),
     /** A link stores the deadlines of promotes and how far it has compared promoted topics. Its keeper can accept single gaps. */
     LINK_WATCH(5),
+    /** A topic's data contract. Older versions would append the records that break it. */
+    CONTRACTS(5),
     /** A share partition sends its coordinator only what has changed, and stores which records were only released. */
     SHARE_STATE_CHANGES(5),
     /** The backup: copies of topics, kept tombstones, loads onto the disks, and saved users, settings and links. */

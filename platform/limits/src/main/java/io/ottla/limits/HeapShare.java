@@ -62,6 +62,8 @@ public enum HeapShare {
     /** Large answers of the registry, until they are sent. */
     REGISTRY_ANSWERS(Kind.WORK, 16),
 
+    /** Large records whose contract is being checked, and the decompressors of checks that wait for their next turn. */
+    CONTRACT_CHECKS(Kind.WORK, 8),
     /** Each cache of parsed schemas. */
     SCHEMA_CACHES(Kind.CACHE, 16),
     /** The manifests and summaries of tiered logs. */

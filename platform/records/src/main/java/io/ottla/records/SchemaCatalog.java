@@ -42,6 +42,16 @@ public interface SchemaCatalog {
         throw new Missing("there is no version " + version + " of " + subject);
     }
 
+    /** The ids of a subject's versions, soft-deleted ones too, the newest first. */
+    default List<Integer> ids(String subject) {
+        return List.of(latest(subject).id());
+    }
+
+    /** The subject that a name stands for: another one if its configuration names an alias. */
+    default String aliased(String subject) {
+        return subject;
+    }
+
     /** The subjects of this name in all contexts, each with its context as in {@code :.eu:orders-value}. */
     default List<String> namesakes(String subject) {
         return List.of();

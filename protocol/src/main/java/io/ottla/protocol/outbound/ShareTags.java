@@ -22,6 +22,9 @@ public final class ShareTags {
     /** One with this byte asks for figures, and its next byte tells whether the partition was added. */
     public static final byte FIGURES = 2;
 
+    /** A Produce with this byte has dead letters, which no data contract refuses. */
+    public static final byte DEAD_LETTERS = 3;
+
     /** What a node of level 4 sends. Later ones add the records that are held back. */
     private static final int FIGURES_BYTES = 9 * Long.BYTES;
 

@@ -238,7 +238,7 @@ final class TcpShares implements RemoteShares {
                         .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
                                 .setIndex(partition.partition())
                                 .setRecords(records))));
-        nodes.ask(node, LETTER_LANE, PRODUCE, request)
+        nodes.ask(node, LETTER_LANE, PRODUCE, OwnField.put(request, new byte[] {ShareTags.DEAD_LETTERS}))
                 .thenApply(response -> ((ProduceResponseData) response)
                         .responses()
                         .iterator()

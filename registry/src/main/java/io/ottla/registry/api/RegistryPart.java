@@ -47,6 +47,12 @@ public final class RegistryPart implements Part {
         AbstractConfig settings = node.settings(SETTINGS);
         node.keepReplicas(RegistrySettings.TOPIC, settings.getInt("replication.factor"));
         node.keepDurable(RegistrySettings.TOPIC);
+        return reader(node);
+    }
+
+    /** The same instance, for a user that leaves the replicas and settings of its topic to the nodes that write. */
+    public static SchemaRegistry reader(PartContext node) {
+        AbstractConfig settings = node.settings(SETTINGS);
         return node.shared(SchemaRegistry.class, () -> {
             SchemaRegistry registry = new SchemaRegistry(
                     RegistrySettings.of(

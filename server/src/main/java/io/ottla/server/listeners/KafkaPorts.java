@@ -10,6 +10,7 @@ import io.ottla.protocol.api.ApiHandlers;
 import io.ottla.protocol.api.cluster.ClusterHandlers;
 import io.ottla.protocol.api.config.ConfigHandlers;
 import io.ottla.protocol.api.group.GroupHandlers;
+import io.ottla.protocol.api.records.Contracts;
 import io.ottla.protocol.api.records.DataHandlers;
 import io.ottla.protocol.api.security.SecurityHandlers;
 import io.ottla.protocol.api.share.ShareHandlers;
@@ -70,15 +71,20 @@ public final class KafkaPorts {
 
     /** Starts to serve, with authentication and quotas. */
     public static void serve(
-            KafkaPort port, BrokerNode<NodeCoordinators> node, PortSecurity security, RequestMetrics metrics) {
+            KafkaPort port,
+            BrokerNode<NodeCoordinators> node,
+            PortSecurity security,
+            RequestMetrics metrics,
+            Contracts contracts) {
         port.limitConnections(ConnectionRates.of(Broker.of(node), metrics.quotas()));
-        port.serve(handlers(Broker.of(node), security, metrics), node.stallDetector(), security);
+        port.serve(handlers(Broker.of(node), security, metrics, contracts), node.stallDetector(), security);
     }
 
     /** Every API this node answers. */
-    private static ApiHandlers handlers(Broker broker, PortSecurity security, RequestMetrics metrics) {
+    private static ApiHandlers handlers(
+            Broker broker, PortSecurity security, RequestMetrics metrics, Contracts contracts) {
         List<ApiHandler<?, ?>> all = new ArrayList<>();
-        all.addAll(DataHandlers.create(broker, metrics.traffic()));
+        all.addAll(DataHandlers.create(broker, metrics.traffic(), contracts));
         all.addAll(TopicHandlers.create(broker));
         all.addAll(ClusterHandlers.create(broker));
         all.addAll(SecurityHandlers.create(broker));

@@ -105,6 +105,19 @@ public final class NodeParts {
 
     /** Starts a part whose clients reach the node's cluster as the node, unless the settings name another cluster. */
     public Part.Running start(Part part, InternalClients internal, AdvertisedAddresses advertised) {
+        Context context = newContext(part.name(), internal, advertised);
+        clientsByPart.put(part.name(), context.clients());
+        Part.Running running = part.start(context);
+        resources.add(running.stop());
+        return running;
+    }
+
+    /** What a part gets, for a service of the node that has neither routes nor health. */
+    public PartContext context(String name, InternalClients internal, AdvertisedAddresses advertised) {
+        return newContext(name, internal, advertised);
+    }
+
+    private Context newContext(String name, InternalClients internal, AdvertisedAddresses advertised) {
         AbstractConfig given = PartSettings.CLIENTS.read(settings.given());
         boolean ownCluster = given.getString("bootstrap.servers") == null;
         ClusterClients plain = internal.needsTickets() && ownCluster
@@ -117,10 +130,7 @@ public final class NodeParts {
                 ? plain.vouchingBy(caller -> internal.voucher(HttpUsers.principal(Identity.parse(caller))))
                 : plain;
         resources.add(clients);
-        clientsByPart.put(part.name(), clients);
-        Part.Running running = part.start(new Context(part.name(), clients, advertised));
-        resources.add(running.stop());
-        return running;
+        return new Context(name, clients, advertised);
     }
 
     /** Callers of the HTTP port are always users, so none of them can be the workers' principal. */

@@ -28,6 +28,8 @@ public enum Rejection {
     UNEXPECTED_OFFSET(Errors.OFFSET_OUT_OF_RANGE),
     /** The node has no memory for a further producer of this log; the batch may be sent again. */
     TOO_MANY_PRODUCERS(Errors.KAFKA_STORAGE_ERROR),
+    /** The node cannot tell now whether the batch keeps its topic's contract; it may be sent again. */
+    CONTRACT_UNDECIDED(Errors.NOT_ENOUGH_REPLICAS),
     /** The disk is full; nothing was written, and the same append may be tried again. */
     NO_SPACE(Errors.KAFKA_STORAGE_ERROR);
 

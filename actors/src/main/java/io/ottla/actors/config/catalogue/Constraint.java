@@ -34,6 +34,7 @@ public record Constraint(String text, ConfigDef.Validator validator) {
             case "pattern" -> Validators::pattern;
             case "broker ids" -> Validators::brokerIds;
             case "throttled replicas" -> Validators::throttledReplicas;
+            case "subject name strategy" -> Validators::subjectNameStrategy;
             case "offset reset" -> Validators::offsetReset;
             default -> range(text);
         };

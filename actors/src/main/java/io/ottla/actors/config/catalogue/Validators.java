@@ -106,4 +106,11 @@ final class Validators {
             throw new ConfigException(name + " must be one line of up to 40 characters");
         }
     }
+
+    static void subjectNameStrategy(String name, Object value) {
+        if (!String.valueOf(value).matches("([\\w.]*\\.)?(Topic|Record|TopicRecord)NameStrategy")) {
+            throw new ConfigException(
+                    name, value, "must be TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy");
+        }
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.KafkaTables;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.limits.ContractSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,7 +141,8 @@ class ConfigDescriberTest {
 
     private static void assertAsKafka(String recorded, List<DescribedConfig> described) {
         Set<String> ours = described.stream()
-                .filter(config -> !config.name().startsWith("ottla."))
+                .filter(config ->
+                        !config.name().startsWith("ottla.") && !ContractSettings.NAMES.contains(config.name()))
                 .map(ConfigDescriberTest::line)
                 .map(ConfigDescriberTest::withoutOwnDefault)
                 .collect(Collectors.toSet());

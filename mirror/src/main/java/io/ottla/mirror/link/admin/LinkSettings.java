@@ -1,10 +1,12 @@
 package io.ottla.mirror.link.admin;
 
+import io.ottla.limits.ContractSettings;
 import io.ottla.parts.stall.StallRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +48,7 @@ public final class LinkSettings {
             .define("groups.exclude", ConfigDef.Type.STRING, "console-consumer-.*,__.*", ANY, "")
             .define("consumer.offset.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
             .define("schemas.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
+            .define("contracts.sync.enable", ConfigDef.Type.BOOLEAN, false, ANY, "")
             .define("acl.sync.enable", ConfigDef.Type.BOOLEAN, true, ANY, "")
             .define("acl.principals", ConfigDef.Type.STRING, ".*", ANY, "")
             .define(
@@ -254,7 +257,11 @@ public final class LinkSettings {
 
     /** The topic settings that keep their local values. */
     public List<String> kept() {
-        return values.getList("ottla.mirror.keep");
+        List<String> kept = new ArrayList<>(values.getList("ottla.mirror.keep"));
+        if (!values.getBoolean("contracts.sync.enable")) {
+            kept.addAll(ContractSettings.NAMES);
+        }
+        return kept;
     }
 
     public Optional<Short> replicationFactor() {

@@ -37,4 +37,12 @@ class LinkSettingsTest {
         assertThatThrownBy(() -> LinkSettings.checkNames(Set.of("receive.buffer.bytes")))
                 .hasMessageContaining("unknown link setting");
     }
+
+    @Test
+    void keepsAMirrorsContractUnlessAskedToCopyIt() {
+        assertThat(new LinkSettings(Map.of()).kept())
+                .contains("confluent.value.schema.validation", "ottla.schema.validation.mode");
+        assertThat(new LinkSettings(Map.of("contracts.sync.enable", "true")).kept())
+                .isEmpty();
+    }
 }

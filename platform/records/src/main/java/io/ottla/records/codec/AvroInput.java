@@ -73,7 +73,6 @@ final class AvroInput {
 
     UnfitData unfit(String why) {
         String path = open.stream().map(Schema.Field::name).reduce("", UnfitData::below);
-        return new UnfitData(
-                "The bytes are not of the Avro schema: " + why + (path.isEmpty() ? "" : ", at the field " + path));
+        return new UnfitData("The bytes are not of the Avro schema: " + why + UnfitData.atField(path));
     }
 }

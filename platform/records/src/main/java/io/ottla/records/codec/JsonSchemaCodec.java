@@ -5,13 +5,17 @@ import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import io.ottla.schemas.NamedSchema;
 import io.ottla.schemas.json.JsonSchemaLanguage;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** JSON in UTF-8, checked by its schema when it is written. */
 final class JsonSchemaCodec {
     private final Schema schema;
     private final boolean divides;
+    private final Set<String> declared = new HashSet<>();
 
     /**
      * A codec.
@@ -23,6 +27,42 @@ final class JsonSchemaCodec {
                 new JsonSchemaLanguage().parse(text, references, false).linked();
         this.schema = BoundedCheck.compile(linked);
         this.divides = linked.findValue("multipleOf") != null;
+        noteDeclared(linked);
+    }
+
+    private void noteDeclared(JsonNode part) {
+        part.path("properties").fieldNames().forEachRemaining(declared::add);
+        part.path("required").forEach(name -> declared.add(name.asText()));
+        part.forEach(this::noteDeclared);
+    }
+
+    /** As {@link PlainCodec#misfit}. The names of members may be data too, so those that the schema lacks are shown as {@code *}. */
+    Optional<String> misfit(JsonNode data, int bytes) {
+        requirePlainNumbers(data);
+        List<Error> errors;
+        try {
+            errors = BoundedCheck.errors(schema, data, bytes);
+        } catch (UnfitData tooCostly) {
+            throw tooCostly;
+        } catch (RuntimeException e) {
+            // The validator compiles the parts of a schema when data first reaches them. Its message may quote that
+            // data.
+            throw new UnfitData("the validator fails with " + e.getClass().getSimpleName()
+                    + "; check the schema's patterns and references");
+        }
+        return errors.stream().findFirst().map(error -> {
+            String path = "";
+            for (int level = 0; level < error.getInstanceLocation().getNameCount(); level++) {
+                path = below(path, error.getInstanceLocation().getElement(level));
+            }
+            path = error.getProperty() == null ? path : below(path, error.getProperty());
+            return "The data breaks '" + error.getKeyword() + "' of the JSON Schema" + UnfitData.atField(path);
+        });
+    }
+
+    private String below(String path, Object step) {
+        return UnfitData.below(
+                path, step instanceof Integer || declared.contains(step.toString()) ? step.toString() : "*");
     }
 
     /** The bytes of data that fits. Throws {@link UnfitData}. */

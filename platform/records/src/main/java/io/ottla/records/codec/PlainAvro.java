@@ -51,6 +51,13 @@ record PlainAvro(Schema schema) implements PlainCodec {
     }
 
     @Override
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
+        return schema.getType() == Schema.Type.BYTES
+                ? Optional.empty()
+                : AvroCheck.misfit(schema, Utils.toArray(bytes));
+    }
+
+    @Override
     public Optional<String> recordName() {
         return schema.getType() == Schema.Type.RECORD ? Optional.of(schema.getFullName()) : Optional.empty();
     }

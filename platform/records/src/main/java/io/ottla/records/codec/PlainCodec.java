@@ -70,6 +70,13 @@ public interface PlainCodec {
      */
     byte[] encode(JsonNode data, boolean strict);
 
+    /**
+     * Why the bytes behind a schema's id are not wholly of the schema; empty if they are. The sentence names the field, and quotes no data.
+     *
+     * @throws UnfitData if the check would take too much work or memory
+     */
+    Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit);
+
     /** The name of the schema's record, first message or title; empty if it has none. */
     Optional<String> recordName();
 

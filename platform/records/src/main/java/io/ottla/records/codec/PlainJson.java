@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
-/** JSON with a JSON Schema. Only writing needs the validator. */
+/** JSON with a JSON Schema. Only writing and checking need the validator. */
 final class PlainJson implements PlainCodec {
     private final String text;
     private final List<NamedSchema> references;
@@ -41,6 +41,16 @@ final class PlainJson implements PlainCodec {
     @Override
     public byte[] encode(JsonNode data, boolean strict) {
         return validator().encode(data);
+    }
+
+    @Override
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
+        byte[] all = Utils.toArray(bytes);
+        limit.requireTreeFits(all);
+        Optional<JsonNode> data = JsonData.parse(all);
+        return data.isEmpty()
+                ? Optional.of("The bytes are not JSON, or nest too deeply")
+                : validator().misfit(data.get(), all.length);
     }
 
     @Override

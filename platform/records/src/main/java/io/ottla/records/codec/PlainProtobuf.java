@@ -86,6 +86,12 @@ final class PlainProtobuf implements PlainCodec {
     }
 
     @Override
+    public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
+        return ProtobufCheck.misfit(
+                file, bytes, () -> mapping.parse(bytes, limit).getDescriptorForType());
+    }
+
+    @Override
     public Optional<String> recordName() {
         return messages().stream().findFirst();
     }

@@ -8,10 +8,17 @@ final class Steps {
     private static final long FOR_EACH_BYTE = 200;
 
     private final long most;
+    private final String remedy;
     private long taken;
 
     /** The steps for a value of so many bytes. */
     Steps(int bytes) {
+        this(bytes, "simplify the schema's patterns, or its nested allOf, anyOf and oneOf");
+    }
+
+    /** The same with another end of the refusal. */
+    Steps(int bytes, String remedy) {
+        this.remedy = remedy;
         most = FOR_ANY_VALUE + FOR_EACH_BYTE * bytes;
     }
 
@@ -19,8 +26,7 @@ final class Steps {
     void take(int steps) {
         taken += steps;
         if (taken > most) {
-            throw new UnfitData("the check takes more than " + most
-                    + " steps; simplify the schema's patterns, or its nested allOf, anyOf and oneOf");
+            throw new UnfitData("the check takes more than " + most + " steps; " + remedy);
         }
     }
 }

@@ -27,6 +27,11 @@ public sealed class UnfitData extends RuntimeException permits TooLargeData {
                         + (given.length() > MAX_QUOTED ? given.substring(0, MAX_QUOTED) + "..." : given));
     }
 
+    /** What ends a sentence about a field; nothing for the whole value. */
+    static String atField(String path) {
+        return path.isEmpty() ? "" : ", at the field " + path;
+    }
+
     /** The path of a field within another. A long one loses its start, because each value below it gets a copy. */
     static String below(String path, String name) {
         String whole = path.isEmpty() ? name : path + "." + name;

@@ -9,6 +9,7 @@ import io.ottla.actors.config.alter.LoggerAlteration;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.protocol.api.ContractRules;
 import io.ottla.protocol.api.Repeated;
 import io.ottla.protocol.api.TopicPolicy;
 import io.ottla.protocol.api.config.ConfigAsked.Change;
@@ -81,6 +82,7 @@ final class ConfigDecision {
             Map<String, String> set = new HashMap<>();
             valid.changes().forEach((name, value) -> value.ifPresent(text -> set.put(name, text)));
             return TierSwitch.findLevelFault(image, set)
+                    .or(() -> ContractRules.findFault(image, resource.name(), set))
                     .<AlterationResult>map(words -> new AlterationResult.Refused(Errors.INVALID_CONFIG, words))
                     .or(() -> new TopicPolicy(image, settings)
                             .ofSettings(resource.name(), valid.changes())

@@ -16,10 +16,15 @@ public final class DataHandlers {
 
     /** The handlers for this broker; what they write and read is counted in {@code traffic}. */
     public static List<ApiHandler<?, ?>> create(Broker broker, TrafficMetrics traffic) {
+        return create(broker, traffic, Contracts.NONE);
+    }
+
+    /** The same for a broker that checks data contracts. */
+    public static List<ApiHandler<?, ?>> create(Broker broker, TrafficMetrics traffic, Contracts contracts) {
         traffic.retainTopics(
                 topic -> broker.metadata().image().topics().topic(topic).isPresent());
         return List.of(
-                new ProduceHandler(broker, traffic),
+                new ProduceHandler(broker, traffic, contracts),
                 new FetchHandler(broker, traffic),
                 new ListOffsetsHandler(broker),
                 new OffsetForLeaderEpochHandler(broker),

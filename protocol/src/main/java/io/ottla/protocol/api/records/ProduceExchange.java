@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidMetadataException;
@@ -160,6 +161,7 @@ final class ProduceExchange {
         private final AtomicBoolean read = new AtomicBoolean();
         private @Nullable PartitionHandle replica;
         private int stallMark;
+        private volatile @Nullable Consumer<AppendReply> listener;
 
         Part(String topic, Uuid topicId, PartitionProduceData data) {
             this.topic = topic;
@@ -190,6 +192,11 @@ final class ProduceExchange {
             stallMark = target.stallMark();
             withdrawIfStuck();
             return !claimed.get();
+        }
+
+        /** The listener gets the answer, before the client does. */
+        void whenAnswered(Consumer<AppendReply> answered) {
+            listener = answered;
         }
 
         @Override
@@ -252,6 +259,10 @@ final class ProduceExchange {
         }
 
         private void count(AppendReply answer) {
+            Consumer<AppendReply> told = listener;
+            if (told != null) {
+                told.accept(answer);
+            }
             if (answer instanceof AppendReply.Accepted accepted) {
                 traffic.produced(topic, accepted.lastOffset() - accepted.baseOffset() + 1, bytes);
             } else if (answer instanceof AppendReply.Refused refused

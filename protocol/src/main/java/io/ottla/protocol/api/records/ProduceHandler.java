@@ -4,6 +4,7 @@ import io.ottla.actors.access.Access;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
 import io.ottla.actors.marker.TransactionalProducer;
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.partition.AppendReply;
@@ -11,15 +12,21 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.reply.Reply;
+import io.ottla.limits.Capability;
+import io.ottla.limits.ContractSettings;
 import io.ottla.protocol.Broker;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.api.transaction.TransactionChecks;
 import io.ottla.protocol.metrics.TrafficMetrics;
+import io.ottla.protocol.outbound.ShareTags;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.storage.append.AppendOrigin;
+import io.ottla.storage.append.AppendResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -35,6 +42,7 @@ import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,8 +71,10 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private final TrafficMetrics traffic;
     private final Replicas replicas;
     private final TransactionChecks checks;
+    private final Contracts contracts;
 
-    ProduceHandler(Broker broker, TrafficMetrics traffic) {
+    ProduceHandler(Broker broker, TrafficMetrics traffic, Contracts contracts) {
+        this.contracts = contracts;
         this.broker = broker;
         this.traffic = traffic;
         this.replicas = new Replicas(broker.partitions());
@@ -161,16 +171,56 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             MemoryRecords batches = (MemoryRecords) records;
             TransactionCheck check =
                     startsTransactional(batches) ? check(context.version(), request, target, batches) : null;
-            handle.get()
-                    .tell(new Partition.Append(
+            Map<String, String> settings = image.config(ConfigResource.topic(target.topic()));
+            boolean bound = ContractSettings.isOn(settings) && image.allows(Capability.CONTRACTS);
+            if ((!bound && !contracts.holds(context.connection(), target.topic()))
+                    || hasDeadLetters(context, request)) {
+                handle.get().tell(command(request, target, batches, check, null));
+                return;
+            }
+            TopicPartition partition = new TopicPartition(target.topic(), target.partition());
+            // The exchange gives the buffer up when it withdraws the batch, which a check may be reading.
+            context.buffer().retain();
+            contracts.check(
+                    new Contracts.Batch(
+                            context,
+                            partition,
+                            bound ? settings : Map.of(),
                             batches,
-                            request.acks(),
-                            AppendOrigin.CLIENT,
-                            ANY_LEADER_EPOCH,
-                            check,
-                            target.deadlineMs(),
-                            target));
+                            request.acks() != 0,
+                            target.deadlineMs()),
+                    verdict -> {
+                        context.buffer().release();
+                        target.whenAnswered(verdict.answered());
+                        handle.get().tell(command(request, target, batches, check, verdict.objection()));
+                    });
         }
+    }
+
+    /** Whether another node sends a queue's dead letters. They are copies of records that may be wrong. */
+    private boolean hasDeadLetters(RequestContext context, ProduceRequestData request) {
+        return OwnField.of(request, 1)
+                        .filter(field -> field.get() == ShareTags.DEAD_LETTERS)
+                        .isPresent()
+                && (context.caller().node()
+                        || access(broker, context).allows(Operation.CLUSTER_ACTION, Resource.CLUSTER));
+    }
+
+    private static Partition.Append command(
+            ProduceRequestData request,
+            ProduceExchange.Part target,
+            MemoryRecords batches,
+            @Nullable TransactionCheck check,
+            AppendResult.@Nullable Rejected objection) {
+        return new Partition.Append(
+                batches,
+                request.acks(),
+                AppendOrigin.CLIENT,
+                ANY_LEADER_EPOCH,
+                check,
+                target.deadlineMs(),
+                objection,
+                target);
     }
 
     private TransactionCheck check(

@@ -8,6 +8,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.controller.state.ControllerDefaults;
 import io.ottla.actors.controller.state.TierSwitch;
 import io.ottla.protocol.api.ClusterView;
+import io.ottla.protocol.api.ContractRules;
 import io.ottla.protocol.api.Repeated;
 import io.ottla.protocol.api.RequestQuota;
 import io.ottla.protocol.api.Words;
@@ -157,7 +158,8 @@ public final class TopicCreations {
         Optional<String> wrong = TopicSettings.findFault(configs)
                 .or(() -> TierSettings.findFault(
                         Map.of(), configs, cluster.broker().settings().get()))
-                .or(() -> TierSwitch.findLevelFault(cluster.image(), configs));
+                .or(() -> TierSwitch.findLevelFault(cluster.image(), configs))
+                .or(() -> ContractRules.findFault(cluster.image(), wanted.name(), configs));
         if (wrong.isPresent()) {
             refuse(wanted.name(), Errors.INVALID_CONFIG, wrong.get());
             return;

@@ -276,7 +276,7 @@ class ProduceHandlerTest {
     @Test
     void givesTheRequestsMemoryBackWhateverItsBatchesAre() {
         TestBroker broker = TestBroker.start().withOrders(List.of(1));
-        ProduceHandler handler = new ProduceHandler(broker.broker(), new TrafficMetrics());
+        ProduceHandler handler = new ProduceHandler(broker.broker(), new TrafficMetrics(), Contracts.NONE);
         Holders holders = new Holders();
         RequestContext plain = broker.context(3);
         RequestContext context =
@@ -304,7 +304,7 @@ class ProduceHandlerTest {
                 new RequestContext(plain.version(), plain.clientId(), plain.caller(), plain.connection(), holders);
         CompletableFuture<ProduceResponseData> answer = new CompletableFuture<>();
 
-        new ProduceHandler(broker.broker(), new TrafficMetrics())
+        new ProduceHandler(broker.broker(), new TrafficMetrics(), Contracts.NONE)
                 .handle(
                         context,
                         DataNode.produce(DataNode.TOPIC, 0, DataNode.batch("a")).setTimeoutMs(600_000),

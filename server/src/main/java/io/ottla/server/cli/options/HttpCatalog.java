@@ -14,6 +14,7 @@ import io.ottla.serdes.registry.RegistryException;
 import io.ottla.serdes.registry.SchemaDetails;
 import io.ottla.serdes.registry.SchemaText;
 import io.ottla.server.cli.command.CommandFailure;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map.Entry;
 import java.util.SortedMap;
@@ -52,6 +53,37 @@ record HttpCatalog(RegistryAddress address, ClusterOptions cluster) implements S
                 "version " + version + " of " + subject,
                 connection -> entry(
                         connection, subject, connection.get(path).path("id").asInt()));
+    }
+
+    @Override
+    public List<Integer> ids(String subject) {
+        String path = "/subjects/" + RegistryConnection.encode(subject) + "/versions";
+        return find(
+                "subject " + subject,
+                connection -> connection
+                        .get(path + "?deleted=true")
+                        .valueStream()
+                        .map(JsonNode::asInt)
+                        .sorted(Comparator.reverseOrder())
+                        .map(version -> connection
+                                .get(path + "/" + version + "?deleted=true")
+                                .path("id")
+                                .asInt())
+                        .toList());
+    }
+
+    @Override
+    public String aliased(String subject) {
+        try {
+            String alias = find(
+                            "configuration",
+                            connection -> connection.get("/config/" + RegistryConnection.encode(subject)))
+                    .path("alias")
+                    .asText("");
+            return alias.isEmpty() ? subject : alias;
+        } catch (Missing none) {
+            return subject;
+        }
     }
 
     @Override

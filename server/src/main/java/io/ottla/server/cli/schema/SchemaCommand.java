@@ -2,6 +2,7 @@ package io.ottla.server.cli.schema;
 
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.cli.records.ValidateCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -14,6 +15,7 @@ public final class SchemaCommand extends CommandGroup {
                 .addSubcommand(new SchemaShowCommand(console))
                 .addSubcommand(new SchemaRegisterCommand(console))
                 .addSubcommand(new SchemaCheckCommand(console))
+                .addSubcommand(new ValidateCommand(console))
                 .addSubcommand(new SchemaCompatibilityCommand(console))
                 .addSubcommand(new SchemaDeleteCommand(console));
     }

@@ -3,6 +3,7 @@ import { formatBytes, formatCount, formatDuration, formatShort, formatTime } fro
 import { usePolling } from '../../core/polling.js';
 import { h } from '../../core/view.js';
 import { addPartitions, changeSetting, purposeNotice } from './changes.js';
+import { contractCard, contractNotice } from './contract.js';
 import { deleteRecords, deleteTopic } from './deletions.js';
 import { PartitionsTab } from './partitions.js';
 import { backupFigure, backupNotice, blockedNotice, sizes, storageCard } from './storage.js';
@@ -119,8 +120,9 @@ export function TopicPage({ name, query, overview }) {
   const backup = tier.data?.backup?.topics[0];
   return [
     pageHeader(name, 'Topic', result.data && actions(result.data)),
-    loaded(result, ({ summary, operations, purpose }) => [
+    loaded(result, ({ summary, operations, purpose, violations = [] }) => [
       purposeNotice(purpose),
+      contractNotice(violations),
       blockedNotice(tiered),
       backupNotice(backup),
       figureLine({
@@ -140,6 +142,7 @@ export function TopicPage({ name, query, overview }) {
         Records: () => h(RecordsTab, { name, query, topic: result.data }),
         Partitions: () => h(PartitionsTab, { name, query, topic: result.data }),
         ...(tiered.length > 0 && { Storage: () => storageCard(tier) }),
+        ...(violations.length > 0 && { Contract: () => contractCard(violations) }),
         Groups: () => groupsCard(use),
         Settings: () => h(SettingsTab, { name, purpose, editable: operations.includes('ALTER_CONFIGS') }),
       }),

@@ -1,0 +1,52 @@
+package io.ottla.limits;
+
+import java.util.Map;
+import java.util.Set;
+
+/** The topic settings that make up a data contract. They need {@link Capability#CONTRACTS}. */
+public final class ContractSettings {
+    /** Whether keys must name a schema. */
+    public static final String KEYS = "confluent.key.schema.validation";
+
+    /** Whether values must name a schema. */
+    public static final String VALUES = "confluent.value.schema.validation";
+
+    /** How the subject of keys is named. */
+    public static final String KEY_STRATEGY = "confluent.key.subject.name.strategy";
+
+    /** How the subject of values is named. */
+    public static final String VALUE_STRATEGY = "confluent.value.subject.name.strategy";
+
+    /** Whether the data must fit the schema that it names. */
+    public static final String CONTENT = "ottla.schema.validation.content";
+
+    /** The subject of values that are plain JSON. */
+    public static final String JSON_SUBJECT = "ottla.schema.validation.json.subject";
+
+    /** Whether wrong records are refused or only counted. */
+    public static final String MODE = "ottla.schema.validation.mode";
+
+    /** All of them. */
+    public static final Set<String> NAMES =
+            Set.of(KEYS, VALUES, KEY_STRATEGY, VALUE_STRATEGY, CONTENT, JSON_SUBJECT, MODE);
+
+    private ContractSettings() {}
+
+    /** Whether a topic with these overrides has a contract. */
+    public static boolean isOn(Map<String, String> overrides) {
+        return !overrides.isEmpty()
+                && (isTrue(overrides, VALUES)
+                        || isTrue(overrides, KEYS)
+                        || !text(overrides, JSON_SUBJECT).isEmpty());
+    }
+
+    /** Whether a switch is on. */
+    public static boolean isTrue(Map<String, String> overrides, String name) {
+        return text(overrides, name).equalsIgnoreCase("true");
+    }
+
+    /** A setting's value; empty if it is not set. */
+    public static String text(Map<String, String> overrides, String name) {
+        return overrides.getOrDefault(name, "").trim();
+    }
+}

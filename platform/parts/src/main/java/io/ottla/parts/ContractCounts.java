@@ -1,0 +1,84 @@
+package io.ottla.parts;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What this node has found wrong with the records of topics that have a data contract, since it started. Thread-safe. */
+public final class ContractCounts implements AutoCloseable {
+    /** The cause of batches about which the node could not tell. These are counted as batches. */
+    public static final String UNDECIDED = "undecided";
+
+    private static final int MAX_COUNTS = 2_000;
+    private static final int MAX_CLIENTS = 5;
+    private static final int MAX_CLIENT_CHARS = 100;
+
+    private final Map<Key, Count> counts = new HashMap<>();
+
+    private record Key(String topic, String cause, boolean refused) {}
+
+    /**
+     * The records of one topic and cause.
+     *
+     * @param topic empty for all topics that found the table full
+     * @param refused false if the records were stored, because the contract only counts
+     * @param clients the last client ids, the newest first
+     * @param reason the message of the last record
+     */
+    public record Count(
+            String topic,
+            String cause,
+            boolean refused,
+            long records,
+            long lastMs,
+            List<String> clients,
+            String reason) {
+        /** The sum of two counts of the same kind. */
+        public Count plus(Count other) {
+            Count newer = other.lastMs >= lastMs ? other : this;
+            Count older = other.lastMs >= lastMs ? this : other;
+            List<String> both = Stream.concat(newer.clients.stream(), older.clients.stream())
+                    .distinct()
+                    .limit(MAX_CLIENTS)
+                    .toList();
+            return new Count(topic, cause, refused, records + other.records, newer.lastMs, both, newer.reason);
+        }
+    }
+
+    private ContractCounts() {}
+
+    /** The node's instance. */
+    public static ContractCounts of(PartContext node) {
+        return node.shared(ContractCounts.class, ContractCounts::new);
+    }
+
+    /** Counts records that a client has sent just now. */
+    public synchronized void add(
+            String topic, String cause, boolean refused, long records, String client, String reason) {
+        boolean fits = counts.size() < MAX_COUNTS || counts.containsKey(new Key(topic, cause, refused));
+        Key key = new Key(fits ? topic : "", cause, refused);
+        List<String> clients = List.of(client.substring(0, Math.min(client.length(), MAX_CLIENT_CHARS)));
+        counts.merge(
+                key,
+                new Count(key.topic(), cause, refused, records, System.currentTimeMillis(), clients, reason),
+                Count::plus);
+    }
+
+    /** Forgets the topics that are gone. */
+    public synchronized void retainTopics(Predicate<String> exists) {
+        counts.keySet().removeIf(key -> !key.topic().isEmpty() && !exists.test(key.topic()));
+    }
+
+    /** All counts, in no order. */
+    public synchronized List<Count> all() {
+        return new ArrayList<>(counts.values());
+    }
+
+    @Override
+    public synchronized void close() {
+        counts.clear();
+    }
+}

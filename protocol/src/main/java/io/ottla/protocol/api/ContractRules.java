@@ -1,0 +1,27 @@
+package io.ottla.protocol.api;
+
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.Capability;
+import io.ottla.limits.ContractSettings;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
+
+/** Which topics may have a data contract. Brokers check this, because a controller of an older version would accept the settings. */
+public final class ContractRules {
+    private ContractRules() {}
+
+    /** Why a topic cannot get these settings; empty if it can. */
+    public static Optional<String> findFault(MetadataImage image, String topic, Map<String, String> overrides) {
+        if (!ContractSettings.isOn(overrides)) {
+            return Optional.empty();
+        }
+        if (Topic.isInternal(topic) || topic.equals("_schemas") || topic.matches("_ottla[_-].*")) {
+            return Optional.of("Topic '" + topic + "' is internal and cannot have a data contract.");
+        }
+        return image.allows(Capability.CONTRACTS)
+                ? Optional.empty()
+                : Optional.of("A data contract needs level " + Capability.CONTRACTS.level()
+                        + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.");
+    }
+}

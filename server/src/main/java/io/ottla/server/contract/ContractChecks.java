@@ -1,0 +1,229 @@
+package io.ottla.server.contract;
+
+import io.ottla.actors.time.Uptime;
+import io.ottla.limits.HeapShare;
+import io.ottla.limits.ReadMemory;
+import io.ottla.limits.Turns;
+import io.ottla.parts.ContractCounts;
+import io.ottla.protocol.api.ClientConnection;
+import io.ottla.protocol.api.records.Contracts;
+import io.ottla.records.contract.Contract;
+import io.ottla.server.contract.BatchCheck.Step;
+import io.ottla.storage.append.Rejection;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of a node. The batches of a connection form a line, which keeps their order and uses one thread at a time. Principals
+ * take turns, and so do the lines of a principal (safety rule X3). The port's memory for requests bounds the lines. Thread-safe.
+ */
+final class ContractChecks implements Contracts, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ContractChecks.class);
+
+    /** Each thread may hold a decoded value, which is a 32nd of the heap. */
+    private static final int TURNS =
+            Math.max(2, Math.min(6, Runtime.getRuntime().availableProcessors() / 2));
+
+    private static final int THREADS = TURNS + (TURNS + 1) / 2;
+    private static final long OUTAGE_MS = 30_000;
+    private static final String NO_REGISTRY = "the schema registry's topic cannot be read";
+
+    private final RegistryView registry;
+    private final ContractCounts counts;
+    private final ReadMemory memory = new ReadMemory(HeapShare.CONTRACT_CHECKS, HeapShare.CONTRACT_CHECKS.bytes());
+    private final Turns turns = new Turns(TURNS);
+    private final Map<String, Line> lines = new ConcurrentHashMap<>();
+    private final ThreadPoolExecutor threads;
+    private volatile boolean closed;
+
+    /** When a batch last waited for the registry in vain; forgotten when it answers. */
+    private volatile long failedAtMs = Long.MIN_VALUE;
+
+    private record Waiting(BatchCheck check, Consumer<Verdict> then) {}
+
+    ContractChecks(RegistryView registry, ContractCounts counts) {
+        this.registry = registry;
+        this.counts = counts;
+        threads = new ThreadPoolExecutor(THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+            Thread thread = new Thread(task, "ottla-contracts");
+            thread.setDaemon(true);
+            return thread;
+        });
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public boolean holds(ClientConnection connection, String topic) {
+        Line line = lines.isEmpty() ? null : lines.get(connection.id());
+        return line != null && line.topics.containsKey(topic);
+    }
+
+    @Override
+    public void check(Batch batch, Consumer<Verdict> then) {
+        ClientConnection connection = batch.context().connection();
+        Contract contract = Contract.of(batch.partition().topic(), batch.settings());
+        KnownSchemas known = registry.peek();
+        if (known != null
+                && !holds(connection, contract.topic())
+                && IdSkim.admits(batch.records().buffer(), contract, id -> known.hasAdmitted(contract, id))) {
+            then.accept(Verdict.PASSED);
+            return;
+        }
+        String principal = batch.context().caller().principal().toString();
+        Waiting waiting =
+                new Waiting(new BatchCheck(batch, contract, registry, memory.account(principal), counts), then);
+        Line line = lines.get(connection.id());
+        if (line == null || !line.join(waiting)) {
+            line = new Line(connection.id(), principal, waiting);
+            lines.put(connection.id(), line);
+            line.work(waiting);
+        }
+    }
+
+    /** Reads the newest registrations, without waiting for them. */
+    void refresh() {
+        var unused = registry.catchUp().thenAccept(read -> failedAtMs = read ? Long.MIN_VALUE : Uptime.ms());
+    }
+
+    /** The port outlives this, and its batches still need verdicts. So the threads end only when they are idle. */
+    @Override
+    public void close() {
+        closed = true;
+        threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+        memory.close();
+    }
+
+    /** The batches of one connection that await their verdicts. It ends when it is empty. */
+    private final class Line {
+        private final String connection;
+        private final String principal;
+        private final Deque<Waiting> queue = new ArrayDeque<>();
+        private final Map<String, Integer> topics = new ConcurrentHashMap<>();
+
+        /** When each partition last had a batch refused for now. The batches that had come by then must not overtake it. */
+        private final Map<TopicPartition, Long> refusedBefore = new HashMap<>();
+
+        private long joined;
+        private long left;
+
+        Line(String connection, String principal, Waiting first) {
+            this.connection = connection;
+            this.principal = principal;
+            append(first);
+        }
+
+        /** Returns false if the line has ended. */
+        synchronized boolean join(Waiting waiting) {
+            boolean open = !queue.isEmpty();
+            if (open) {
+                append(waiting);
+            }
+            return open;
+        }
+
+        private void append(Waiting waiting) {
+            queue.add(waiting);
+            joined++;
+            topics.merge(waiting.check().batch().partition().topic(), 1, Integer::sum);
+        }
+
+        private synchronized boolean isBehindRefused(BatchCheck check) {
+            return left < refusedBefore.getOrDefault(check.batch().partition(), 0L);
+        }
+
+        void work(Waiting first) {
+            BatchCheck check = first.check();
+            turns.hold(principal, threads, () -> CompletableFuture.supplyAsync(() -> slice(check), threads))
+                    .whenCompleteAsync(
+                            (step, failure) -> proceed(first, failure == null ? step : failed(check, failure)),
+                            threads);
+        }
+
+        private Step slice(BatchCheck check) {
+            if (closed) {
+                return check.giveUp("the node stops");
+            }
+            return isBehindRefused(check) ? check.giveUp("the batch before this one was refused") : check.advance();
+        }
+
+        private Step failed(BatchCheck check, Throwable failure) {
+            log.error(
+                    "the check of a contract failed partition={}", check.batch().partition(), failure);
+            return check.giveUp("the check has failed; see the node's log");
+        }
+
+        private void proceed(Waiting first, Step step) {
+            switch (step) {
+                case DONE -> finish(first);
+                case PAUSED -> work(first);
+                case NEEDS_REGISTRY -> awaitRegistry(first);
+            }
+        }
+
+        /** During an outage, batches do not wait one after another, and those of a contract that only counts do not wait at all. */
+        private void awaitRegistry(Waiting first) {
+            BatchCheck check = first.check();
+            if (failedAtMs > check.arrivedMs() - (check.refuses() ? 0 : OUTAGE_MS)) {
+                proceed(first, check.giveUp(NO_REGISTRY));
+                return;
+            }
+            long leftMs = check.deadlineMs() - Uptime.ms();
+            var unused = registry.catchUp()
+                    .completeOnTimeout(false, Math.min(BatchCheck.PATIENCE_MS, leftMs), TimeUnit.MILLISECONDS)
+                    .thenAcceptAsync(
+                            read -> {
+                                failedAtMs = read ? Long.MIN_VALUE : Uptime.ms();
+                                if (read) {
+                                    check.caughtUp();
+                                }
+                                proceed(first, read ? Step.PAUSED : check.giveUp(NO_REGISTRY));
+                            },
+                            threads);
+        }
+
+        /** The batch goes to its partition before it leaves the line, so that the event loop cannot send a later one first. */
+        private void finish(Waiting first) {
+            TopicPartition partition = first.check().batch().partition();
+            Verdict verdict = first.check().verdict();
+            first.check().close();
+            synchronized (this) {
+                if (verdict.objection() != null
+                        && verdict.objection().reason() == Rejection.CONTRACT_UNDECIDED
+                        && !isBehindRefused(first.check())) {
+                    refusedBefore.put(partition, joined);
+                }
+            }
+            try {
+                first.then().accept(verdict);
+            } finally {
+                leave(partition.topic());
+            }
+        }
+
+        private void leave(String topic) {
+            Waiting next;
+            synchronized (this) {
+                queue.remove();
+                left++;
+                topics.computeIfPresent(topic, (name, count) -> count == 1 ? null : count - 1);
+                next = queue.peek();
+            }
+            if (next == null) {
+                lines.remove(connection, this);
+            } else {
+                work(next);
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.ottla.server.contract;
+
+import akka.actor.Cancellable;
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.ContractSettings;
+import io.ottla.parts.ContractCounts;
+import io.ottla.parts.PartContext;
+import io.ottla.protocol.Broker;
+import io.ottla.protocol.api.records.Contracts;
+import io.ottla.registry.api.RegistryPart;
+import io.ottla.registry.store.RegistrySettings;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.time.Duration;
+
+/** The data contracts of a node. It starts no thread and no client until a topic has a contract. */
+public final class NodeContracts implements AutoCloseable {
+    private static final Duration TEND_EVERY = Duration.ofSeconds(5);
+
+    private final PartContext node;
+    private final Broker broker;
+    private final ContractCounts counts;
+    private final ContractChecks checks;
+    private final Cancellable tending;
+    private volatile long scannedSequenceNr = -1;
+    private volatile boolean inUse;
+
+    /** Closing it makes all further batches of topics with a contract retry. */
+    public NodeContracts(PartContext node, Broker broker) {
+        this.node = node;
+        this.broker = broker;
+        counts = ContractCounts.of(node);
+        checks = new ContractChecks(new RegistryView(() -> RegistryPart.reader(node)), counts);
+        node.export(this::metrics);
+        tending = node.system()
+                .scheduler()
+                .scheduleWithFixedDelay(
+                        TEND_EVERY, TEND_EVERY, this::tend, node.system().executionContext());
+    }
+
+    /** What the broker asks. */
+    public Contracts checks() {
+        return checks;
+    }
+
+    /** A broker follows the registry unasked. So it learns of deletions, and knows the schemas when it takes over during an outage. */
+    private void tend() {
+        MetadataImage image = broker.metadata().image();
+        if (image.sequenceNr() != scannedSequenceNr) {
+            scannedSequenceNr = image.sequenceNr();
+            inUse = image.brokers().containsKey(broker.nodeId())
+                    && image.configs().entrySet().stream()
+                            .anyMatch(one -> one.getKey().type() == ConfigResource.Type.TOPIC
+                                    && ContractSettings.isOn(one.getValue()));
+            counts.retainTopics(node::hasTopic);
+        }
+        if (inUse && node.hasTopic(RegistrySettings.TOPIC)) {
+            checks.refresh();
+        }
+    }
+
+    private MetricSnapshots metrics() {
+        CounterSnapshot.Builder wrong = CounterSnapshot.builder()
+                .name("ottla_contract_violations")
+                .help("Records that broke their topic's data contract");
+        CounterSnapshot.Builder undecided = CounterSnapshot.builder()
+                .name("ottla_contract_undecided_batches")
+                .help("Batches whose data contract the node could not check at the time");
+        for (ContractCounts.Count count : counts.all()) {
+            Labels labels = Labels.of("topic", count.topic(), "mode", count.refused() ? "refuse" : "count");
+            boolean isUndecided = count.cause().equals(ContractCounts.UNDECIDED);
+            (isUndecided ? undecided : wrong)
+                    .dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                            .labels(isUndecided ? labels : labels.add("cause", count.cause()))
+                            .value((double) count.records())
+                            .build());
+        }
+        return MetricSnapshots.of(wrong.build(), undecided.build());
+    }
+
+    @Override
+    public void close() {
+        tending.cancel();
+        checks.close();
+    }
+}
