@@ -41,6 +41,15 @@ public final class Clients {
         return python("confluent_kafka", "python3-confluent-kafka", script, arguments);
     }
 
+    /** The same for a script that uses its serializer for JSON Schema. */
+    public static ClientProcess confluentPythonWithSchemas(String script, String... arguments) {
+        return python(
+                "confluent_kafka, requests, jsonschema",
+                "python3-confluent-kafka, python3-requests or python3-jsonschema",
+                script,
+                arguments);
+    }
+
     /** Run by Debian's own interpreter, whose packages it needs. */
     private static ClientProcess python(String modules, String packages, String script, String... arguments) {
         Requirement.require(runs("/usr/bin/python3", "-c", "import " + modules), packages + " is missing" + INSTALL);
