@@ -77,10 +77,6 @@ final class RawProducer implements AutoCloseable {
         return this;
     }
 
-    boolean hasAnswer() throws IOException {
-        return socket.getInputStream().available() > 0;
-    }
-
     PartitionProduceResponse receive() throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
         ProduceResponse response =

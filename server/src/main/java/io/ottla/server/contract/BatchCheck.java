@@ -129,6 +129,12 @@ final class BatchCheck implements AutoCloseable {
     private @Nullable ConsumerRecord<byte[], byte[]> next() {
         try {
             if (records == null) {
+                // A line that has formed behind one new schema would else never drain under a fast producer.
+                KnownSchemas known = registry.known();
+                if (IdSkim.admits(batch.records().buffer(), contract, id -> known.hasAdmitted(contract, id))) {
+                    verdict = Verdict.PASSED;
+                    return null;
+                }
                 ClaimedSizes.checkBlocks(batch.records().buffer().slice());
                 records = new BatchRecords(batch.partition(), batch.records().firstBatch(), BufferSupplier.NO_CACHING);
             }

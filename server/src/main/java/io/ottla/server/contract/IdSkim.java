@@ -9,9 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 import org.apache.kafka.common.utils.internals.ByteUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The fast path for a contract of ids: it reads an uncompressed batch in place, on the event loop. It never refuses. What it cannot
+ * The fast path for a contract of ids: it reads an uncompressed batch in place, mostly on the event loop. It never refuses. What it cannot
  * admit goes through the full check. The log refuses a batch whose lengths contradict each other, so they are believed here.
  */
 final class IdSkim {
@@ -91,6 +92,8 @@ final class IdSkim {
         /** The last prefix that passed, as an unsigned number. */
         private long lastId = -1;
 
+        private @Nullable SchemaId lastAdmitted;
+
         Side(boolean key, boolean checked) {
             this.key = key;
             this.checked = checked;
@@ -129,7 +132,9 @@ final class IdSkim {
 
         private boolean isAdmitted(int from, int bytes) {
             SchemaId id = SchemaId.read(key, in.slice(from, bytes));
-            return id != null && admitted.test(id);
+            boolean passes = id != null && (id.equals(lastAdmitted) || admitted.test(id));
+            lastAdmitted = passes ? id : lastAdmitted;
+            return passes;
         }
     }
 }
