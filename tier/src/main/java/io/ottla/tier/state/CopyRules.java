@@ -13,6 +13,9 @@ public final class CopyRules {
     public static final long ROUND_BYTES = 128 << 20;
 
     private static final long SHORTEST_WAIT_MS = 10_000;
+
+    /** Age alone has a table uploaded at most once in so many intervals. */
+    private static final int SHORTEST_LIFE = 36;
     /** More than encryption adds to an entry, and to each of its chunks. */
     private static final int OVERHEAD_BYTES = 64;
 
@@ -40,15 +43,19 @@ public final class CopyRules {
     }
 
     /**
-     * Whether compaction has removed enough for a new copy: a third of the copy, or anything that was copied long ago.
+     * Whether a compacted log needs a new copy: compaction has removed a third of it, or may have removed anything that was copied long
+     * ago. Sizes would not show one key.
      *
      * @param keepMs how long deleted records may stay in the store
      */
-    public static boolean hasOutgrown(LogView log, TierTotals copy, long keepMs, long nowMs) {
+    public static boolean hasOutgrown(LogView log, TierTotals copy, long keepMs, long intervalMs, long nowMs) {
         long surplus = copy.bytes()
                 - log.sizeInBytes()
                 - OVERHEAD_BYTES * (copy.entries() + copy.bytes() / BYTES_PER_OVERHEAD);
-        return surplus > 0 && (surplus > log.sizeInBytes() / 2 || nowMs - copy.oldestMs() > keepMs);
+        return surplus > log.sizeInBytes() / 2
+                || (copy.entries() > 0
+                        && log.logStartOffset() < log.activeBaseOffset()
+                        && nowMs - copy.oldestMs() > Math.max(keepMs, SHORTEST_LIFE * intervalMs));
     }
 
     /** How long a change waits for its round. Records are copied before they expire. */

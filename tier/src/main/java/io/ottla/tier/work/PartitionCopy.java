@@ -132,7 +132,12 @@ final class PartitionCopy implements Rounds.Owner {
 
     /** A mirror gets a new leader epoch when it is emptied and copied again, and that may drop keys without a tombstone. */
     private boolean renews(BackupTopic topic, LogView view, TierPointer pointer) {
-        return CopyRules.hasOutgrown(view, pointer.totals(), topic.settings().keepMs(), host.wallMs())
+        return CopyRules.hasOutgrown(
+                        view,
+                        pointer.totals(),
+                        topic.settings().keepMs(),
+                        topic.settings().intervalMs(),
+                        host.wallMs())
                 || (topic.mirrored()
                         && pointer.manifest()
                                 .filter(name -> name.isWrittenBy(place.leaderEpoch() - 1))

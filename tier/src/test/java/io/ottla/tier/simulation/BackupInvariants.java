@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,6 +140,16 @@ final class BackupInvariants {
                         one.kind() == Batch.Kind.MARKER && !one.timestamps().isEmpty())
                 .forEach(one -> world.check(
                         one.commits() == (one.producer() % 2 == 0), T8_OUTCOMES_NEVER_CHANGE, "{} has {}", what, one));
+    }
+
+    /** Those of the records from this offset on. */
+    static Set<Long> offsets(List<Batch> batches, long from) {
+        Set<Long> offsets = new HashSet<>();
+        batches.forEach(batch -> MemoryRecords.readableRecords(batch.bytes().duplicate())
+                .records()
+                .forEach(one -> offsets.add(one.offset())));
+        offsets.removeIf(offset -> offset < from);
+        return offsets;
     }
 
     private static Map<String, String> table(Collection<Batch> batches, long from) {

@@ -91,8 +91,15 @@ final class BackupRun {
         await("the backup after a stall", this::isWhole);
         world.run(10_000);
         cluster.store.settle();
+        LogView before = cluster.leader().orElseThrow().log();
+        Set<Long> left = BackupInvariants.offsets(Batch.local(before, before.logStartOffset()), 0);
         world.skipADay();
         await("sweeping", () -> isWhole() && garbage().isEmpty());
+        await(
+                "the deletion of what compaction has removed",
+                () -> mayLose
+                        || left.containsAll(BackupInvariants.offsets(
+                                invariants.read(pointer()), pointer().start())));
         long logBytes = cluster.leader().orElseThrow().log().sizeInBytes();
         TierTotals totals = pointer().totals();
         world.check(
