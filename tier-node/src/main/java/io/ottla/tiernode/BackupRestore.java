@@ -25,6 +25,7 @@ import org.apache.kafka.common.Uuid;
  * @param backup of the newest state; empty if the cluster had none
  */
 record BackupRestore(TopicRestore topics, Optional<StateIndex> index, Optional<StatePart.Backup> backup) {
+    private static final String PLACEMENT = "-placement";
 
     /**
      * The folders that count. A replaced copy counts while its topic lives, because the new one may be unfinished. A deleted topic counts
@@ -62,6 +63,15 @@ record BackupRestore(TopicRestore topics, Optional<StateIndex> index, Optional<S
         return live;
     }
 
+    /**
+     * Whether it is Connect's placement topic. Its heartbeats go on through a flush, and no group's work depends on them.
+     */
+    static boolean isPlacement(FoundTopic topic, List<FoundTopic> all) {
+        return topic.name().endsWith(PLACEMENT)
+                && topic.newest().topic().isCompacted()
+                && all.stream().anyMatch(one -> topic.name().equals(one.name() + PLACEMENT));
+    }
+
     /** Without the source offsets that came after the chosen state. */
     FoundTopic rewound(FoundTopic topic, Optional<RestorePoint.Saved> chosen) throws IOException {
         if (!SourceOffsets.areIn(
@@ -81,7 +91,7 @@ record BackupRestore(TopicRestore topics, Optional<StateIndex> index, Optional<S
                 .note(
                         "connect",
                         topic.name(),
-                        "its connectors stay stopped until 'ottla connect start'"
+                        "its connectors stay stopped until 'ottla connect start'. With ACLs, their owners first run 'ottla connect edit NAME --own'"
                                 + (cut.ends().equals(topic.ends())
                                         ? ""
                                         : ". Its sources "

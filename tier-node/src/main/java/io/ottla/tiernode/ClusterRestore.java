@@ -16,7 +16,6 @@ import io.ottla.tier.store.ObjectStore;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +24,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -122,9 +123,14 @@ record ClusterRestore(
                                     + topic.map(name -> name + " ").orElse("") + "of it"));
             return;
         }
-        Optional<RestorePoint.Saved> chosen = index.isPresent()
-                ? point.chosen(job, storedEnds(restorer, job, saved, found), found)
-                : Optional.empty();
+        List<FoundTopic> placements = found.stream()
+                .filter(one -> BackupRestore.isPlacement(one, found))
+                .toList();
+        List<FoundTopic> others =
+                found.stream().filter(one -> !placements.contains(one)).toList();
+        Map<String, List<Long>> ends = storedEnds(restorer, job, saved, found);
+        placements.forEach(one -> ends.remove(one.folder()));
+        Optional<RestorePoint.Saved> chosen = point.chosen(job, ends, others);
         try (Admin admin = context.openAdmin(job)) {
             Optional<SavedSettings> settings =
                     topic.isEmpty() && backup.backup().isPresent()
@@ -133,10 +139,15 @@ record ClusterRestore(
                             : Optional.empty();
             settings.ifPresent(SavedSettings::restoreSettings);
             Set<String> unrestored = new HashSet<>();
-            // Connect begins once its placement topic exists, and would create the others.
-            for (FoundTopic one : found.stream()
-                    .sorted(Comparator.comparing(one -> one.name().endsWith("-placement")))
-                    .toList()) {
+            // Connect, links and clients create the topics that they miss, and groups keep the offsets that they get.
+            BooleanSupplier waits =
+                    () -> backup.backup().isPresent() && topic.isEmpty() && !acceptsLoss && job.hasFailed();
+            // Connect begins once its placement topic exists.
+            for (FoundTopic one :
+                    Stream.concat(others.stream(), placements.stream()).toList()) {
+                if (placements.contains(one) && waits.getAsBoolean()) {
+                    continue;
+                }
                 List<TierPointer> pointers =
                         backup.rewound(one, chosen.or(point::oldest)).pointers();
                 if (topics.restore(
@@ -159,13 +170,20 @@ record ClusterRestore(
                     index.map(one -> "it was saved at " + Instant.ofEpochMilli(one.savedMs()))
                             .orElse("the store has no saved state, so offsets, schemas, quotas and ACLs are lost"));
             new SavedSchemas(context, admin).skipIds(job, states, index, false);
+            if (waits.getAsBoolean()) {
+                job.skip(
+                        "state",
+                        "",
+                        "groups, schemas, quotas, ACLs, users, links and Connect wait until nothing above fails, or you add --accept-loss");
+                return;
+            }
             if (index.isPresent()) {
                 LostTopics lostTopics = LostTopics.of(states, index.get(), unrestored);
                 OffsetRestore offsets =
                         new OffsetRestore(admin, job, restored, id -> folders.contains(lost.topic(id)), topic);
                 Set<String> groups =
                         restoreGroups(states, index.get(), lostTopics, offsets, point.rewinding(job, chosen));
-                backup.tellRepeats(point.isExact(chosen, found), groups);
+                backup.tellRepeats(point.isExact(chosen, others), groups);
                 restoreRest(job, admin, states, backup, lostTopics);
             }
             settings.ifPresent(SavedSettings::restoreUsers);

@@ -59,6 +59,10 @@ final class Job {
         add(executes ? JobReport.Outcome.DONE : JobReport.Outcome.PLANNED, kind, name, text);
     }
 
+    synchronized boolean hasFailed() {
+        return failed;
+    }
+
     synchronized boolean hasChanges() {
         return lines.stream()
                 .anyMatch(line ->

@@ -155,13 +155,15 @@ class WholeBackupTest {
     }
 
     private boolean storeHas(String text) {
-        return files(store(), "").stream().anyMatch(file -> {
-            try {
-                return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
-            } catch (IOException deletedMeanwhile) {
-                return false;
-            }
-        });
+        return files(store(), "").stream().anyMatch(file -> has(file, text));
+    }
+
+    private static boolean has(Path file, String text) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1).contains(text);
+        } catch (IOException deletedMeanwhile) {
+            return false;
+        }
     }
 
     @Test
@@ -170,11 +172,15 @@ class WholeBackupTest {
         Map<String, List<String>> records = new HashMap<>();
         try (Site source = Site.of(OttlaCluster.builder())) {
             source.create("copied", 1, Map.of());
-            source.send("copied", 50);
+            source.cluster.send("copied", "first", "copied 0");
+            source.send("copied", 49);
             try (Site old = Site.of(nodes().set("ottla.backup.key", KEY))) {
                 restore = old.restore();
                 fill(old, source);
                 assertThat(old.tier(0, "flush")).contains("done topic orders", "settings and links are saved");
+                // Connect's nodes write heartbeats, also while all connectors are stopped.
+                old.cluster.send("old-connect-configs-placement", "node 1", "alive");
+                old.tier(0, "flush --topic orders");
                 assertThat(old.tier(0, "status"))
                         .contains(
                                 "orders clear",
@@ -194,12 +200,18 @@ class WholeBackupTest {
                 assertThat(wrong.tier(1, restore.replace(" --execute", "")))
                         .contains(
                                 "failed topic old-connect-configs: it is left out, because it is encrypted and this node has another ottla.backup.key",
-                                "failed secrets");
+                                "failed secrets")
+                        .doesNotContain("topic old-connect-configs-placement");
                 assertThat(wrong.admin.listTopics().names().get()).doesNotContain("orders");
             }
             try (Site fresh = Site.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
+                restoreUnfinishedCopy(fresh, restore);
                 assertThat(fresh.tier(0, restore))
-                        .contains("nothing is repeated", "scratch-1: it was not backed up", "restored users: 1 user");
+                        .contains(
+                                "nothing is repeated",
+                                "scratch-1: it was not backed up",
+                                "restored users: 1 user",
+                                "restored topic old-connect-configs-placement");
                 records.forEach((topic, expected) ->
                         assertThat(fresh.read(topic)).as(topic).isEqualTo(expected));
                 assertState(fresh);
@@ -218,6 +230,24 @@ class WholeBackupTest {
         }
     }
 
+    /** A link and Connect create the topics that they miss, and would take their names from the next run. */
+    private void restoreUnfinishedCopy(Site fresh, String restore) throws Exception {
+        Path mirror = files(store(), ".log").stream()
+                .filter(file -> has(file, "copied 0"))
+                .findAny()
+                .orElseThrow()
+                .getParent()
+                .getParent();
+        Path away = Files.move(mirror, folder.resolve("away"));
+        String lines = fresh.tier(1, restore);
+        assertThat(lines)
+                .contains("failed topic copied: it was backed up", "restored topic orders")
+                .doesNotContain("restored link", "restored group");
+        assertThat(fresh.admin.listTopics().names().get()).doesNotContain("copied", "old-connect-configs-placement");
+        assertThat(lines).contains("links and Connect wait until nothing above fails");
+        Files.move(away, mirror);
+    }
+
     private static String mirror(Site site, String line) {
         return await().atMost(PATIENCE)
                 .until(
@@ -231,6 +261,7 @@ class WholeBackupTest {
         site.create("table", 1, COMPACTED);
         site.create("empty", 3, Map.of());
         site.create("old-connect-configs", 1, COMPACTED);
+        site.create("old-connect-configs-placement", 1, COMPACTED);
         site.create("scratch-1", 1, Map.of());
         TieredTopic.create(site.cluster, site.admin, "events", List.of(1)).write(0, 1_500);
         try (Producer<String, String> producer = site.producer(Map.of("transactional.id", "writer"))) {
