@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.Workload;
 import java.io.IOException;
@@ -68,6 +69,27 @@ public final class ConnectLoad implements Load {
     @Override
     public void finish() {
         pipeline.finish();
+        awaitAll();
+    }
+
+    @Override
+    public void goOnAfterRestore() {
+        source.feed(10);
+        Pipeline.soon(() -> connectors.forEach(
+                connector -> assertThat(api(3).status(connector).toString())
+                        .contains("ottla connect start")
+                        .doesNotContain("RUNNING")));
+        assertThat(pipeline.values())
+                .as("the source waits")
+                .hasSizeLessThan(source.input().size());
+        connectors.forEach(connector -> Ottla.through(cluster.node(1), "connect", "edit", connector, "--own")
+                .output());
+        Ottla.through(cluster.node(1), "connect", "start").output();
+        beforeFault();
+        awaitAll();
+    }
+
+    private void awaitAll() {
         Pipeline.soon(() -> {
             assertThat(pipeline.values())
                     .as("the source writes each record once")
@@ -76,6 +98,10 @@ public final class ConnectLoad implements Load {
                     .as("the sink gets each record")
                     .isEqualTo(Set.copyOf(source.input()));
         });
+    }
+
+    @Override
+    public void remove() {
         connectors.forEach(connector -> api(1).expect(204, "DELETE", "/connectors/" + connector, Map.of()));
     }
 

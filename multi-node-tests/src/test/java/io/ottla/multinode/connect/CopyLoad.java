@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClusterOfProcesses;
 import io.ottla.multinode.harness.JavaClients;
+import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.workload.Load;
 import io.ottla.multinode.workload.Workload;
 import java.util.List;
@@ -38,12 +39,14 @@ public abstract sealed class CopyLoad implements Load {
 
         private final String topic;
         private final String bootstrap;
+        private final String east;
 
         /** Creates the topic and the link, which has the topic's name. */
         public OfLink(ClusterOfProcesses cluster, UnequalNodes nodes, String topic, Workload.Traffic traffic) {
             super(cluster, nodes.east(), topic, traffic, topic);
             this.topic = topic;
             this.bootstrap = traffic.bootstrap();
+            this.east = nodes.east();
             List<Map<String, String>> settings = List.of(
                     Map.of("name", "bootstrap.servers", "value", nodes.east()),
                     Map.of("name", "topics", "value", topic));
@@ -66,6 +69,27 @@ public abstract sealed class CopyLoad implements Load {
             assertThat(JavaClients.readAll(bootstrap, topic))
                     .as("the link keeps the offsets")
                     .allMatch(record -> record.value().equals(String.valueOf(record.offset())));
+        }
+
+        @Override
+        public void goOnAfterRestore() {
+            JsonNode mirror =
+                    api(2).get(LINKS + "/" + topic + "/mirrors/" + topic).body();
+            assertThat(mirror.path("state").asText()).as("%s", mirror).isEqualTo("PAUSED");
+            JavaClients.produce(east, topic, 0, 10);
+            Ottla.through(super.cluster.node(2), "mirror", "link", "resume", topic, "--all")
+                    .output();
+            Pipeline.soon(() -> assertThat(records(bootstrap)).isEqualTo(records(east)));
+        }
+
+        private List<String> records(String cluster) {
+            return JavaClients.readAll(cluster, topic).stream()
+                    .map(one -> one.offset() + " " + one.value())
+                    .toList();
+        }
+
+        @Override
+        public void remove() {
             api(2).expect(204, "DELETE", LINKS + "/" + topic + "?force=true", Map.of());
         }
     }

@@ -47,6 +47,15 @@ public final class UnequalNodes implements AutoCloseable {
 
     /** The settings of one node. Earlier releases need the plugin everywhere, and an HTTP address for each node. */
     public NodeSettings of(int node, NodeSettings same) {
+        NodeSettings own = withoutFlow(node, same);
+        return node == 1
+                ? own
+                : own.with(
+                        "ottla.mirror.config", folder.resolve("mm2.properties").toString());
+    }
+
+    /** The same without the flow, which would create its topics at once. */
+    public NodeSettings withoutFlow(int node, NodeSettings same) {
         boolean today = same.version() == Version.TODAY;
         String scheme = same.settings().containsKey("ssl.keystore.location") ? "https" : "http";
         NodeSettings own = same.with(
@@ -61,12 +70,11 @@ public final class UnequalNodes implements AutoCloseable {
                 .with("ottla.connect.offset.flush.interval.ms", "1000")
                 .with("ottla.connect.restart.backoff.max.ms", "2000")
                 .with("ottla.connect.value.converter", "org.apache.kafka.connect.storage.StringConverter");
-        return node == 1
-                ? own.with("ottla.roles", "broker,connect,http,registry")
-                : own.with("ottla.roles", node == 2 ? "broker,connect,mirror" : "broker,connect,http,mirror,registry")
-                        .with(
-                                "ottla.mirror.config",
-                                folder.resolve("mm2.properties").toString());
+        return own.with(
+                "ottla.roles",
+                node == 1
+                        ? "broker,connect,http,registry"
+                        : node == 2 ? "broker,connect,mirror" : "broker,connect,http,mirror,registry");
     }
 
     Path folder() {

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Assumptions;
@@ -63,14 +64,26 @@ final class FaultRun {
             loads.forEach(Load::beforeFault);
             tell("check the histories of " + topics);
             loads.forEach(Load::finish);
-            int tiered = chapter.loads().indexOf(Loads.TIERED);
-            if (tiered >= 0) {
-                tell("restore " + topics.get(tiered) + " in a new cluster");
-                StoreActs.restore(stage, topics.get(tiered), (Workload) loads.get(tiered));
-            }
         } finally {
             loads.forEach(Load::close);
         }
+        int tiered = chapter.loads().indexOf(Loads.TIERED);
+        if (plan.hasBackup()
+                && chapter.equals(plan.chapters().get(plan.chapters().size() - 1))) {
+            tell("lose the cluster, and restore it");
+            tell("    the same are " + Restore.ofCluster(stage, chapter.loads()));
+            if (tiered >= 0) {
+                ((Workload) loads.get(tiered)).checkMirror(stage.cluster().bootstrap(), Optional.empty());
+            }
+            tell("    go on with " + topics);
+            loads.forEach(Load::goOnAfterRestore);
+            return;
+        }
+        if (tiered >= 0) {
+            tell("restore " + topics.get(tiered) + " in a new cluster");
+            Restore.ofTopic(stage, topics.get(tiered), (Workload) loads.get(tiered));
+        }
+        loads.forEach(Load::remove);
         try (Admin admin = JavaClients.admin(stage.cluster().bootstrap())) {
             List<String> used = JavaClients.get(admin.listTopics().names()).stream()
                     .filter(name -> topics.stream().anyMatch(name::contains))

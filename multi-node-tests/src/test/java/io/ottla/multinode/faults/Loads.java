@@ -23,7 +23,7 @@ enum Loads {
     TIERED((stage, topic) -> Workload.tiered(stage.cluster(), topic, 3, traffic(stage, true))),
     BALANCER((stage, topic) -> new BalancerLoad(stage.cluster(), topic)),
     QUEUE((stage, topic) -> new QueueWorkload(stage.cluster(), topic, traffic(stage, false))),
-    STREAMS((stage, topic) -> new WordCountLoad(topic, traffic(stage, false))),
+    STREAMS((stage, topic) -> WordCountLoad.start(topic, traffic(stage, false))),
     CONNECT((stage, topic) -> new ConnectLoad(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),
     LINK((stage, topic) -> new CopyLoad.OfLink(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false))),
     FLOW((stage, topic) -> new CopyLoad.OfFlow(stage.cluster(), stage.unequalNodes(), topic, traffic(stage, false)));

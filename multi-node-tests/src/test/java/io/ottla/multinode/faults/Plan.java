@@ -145,6 +145,11 @@ record Plan(int nodes, boolean secured, boolean mixed, boolean eased, List<Chapt
         return has(Loads.TIERED) || acts().anyMatch(act -> act.needs().contains(Act.Need.STORE));
     }
 
+    /** The last release has no backup. */
+    boolean hasBackup() {
+        return needsStore() && !has(Act.UPGRADE);
+    }
+
     private Stream<Act> acts() {
         return chapters.stream()
                 .flatMap(chapter -> chapter.rounds().stream())

@@ -59,7 +59,7 @@ record Security(Path folder, List<Site> sites) {
 
     /** Makes all clients of the test one user, who is allowed everything by ACLs. */
     void admitClients(ClusterOfProcesses cluster) {
-        actAs("admin");
+        actAsAdmin();
         var all = new AccessControlEntry("User:CN=worker", "*", AclOperation.ALL, AclPermissionType.ALLOW);
         List<AclBinding> acls = Stream.of(
                         ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID, ResourceType.CLUSTER)
@@ -71,6 +71,16 @@ record Security(Path folder, List<Site> sites) {
             JavaClients.get(admin.createAcls(acls).all());
         }
         JavaClients.createTopic(cluster.bootstrap(), new NewTopic("visible", 1, (short) 3));
+        actAsWorker(cluster);
+    }
+
+    /** Makes the clients the super user. */
+    void actAsAdmin() {
+        actAs("admin");
+    }
+
+    /** Makes the clients that user, once the cluster has the ACLs. */
+    void actAsWorker(ClusterOfProcesses cluster) {
         actAs("worker");
         await("the ACLs on every node")
                 .until(() -> cluster.nodes().stream()

@@ -9,6 +9,7 @@ import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.NodeAddresses;
 import io.ottla.multinode.harness.NodeNetwork;
 import io.ottla.multinode.harness.NodeSettings;
+import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.Place;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.harness.Site;
@@ -38,6 +39,12 @@ final class Stage implements AutoCloseable {
     /** Three for nodes that move, and one for a node that is added. */
     private static final int VACANT_SITES = 4;
 
+    private static final Map<String, String> BACKUP = Map.of(
+            "ottla.backup.enable", "true",
+            "ottla.backup.key", "the key of the fault run's backup",
+            "ottla.backup.interval.ms", "5000",
+            "ottla.tier.state.interval.ms", "5000");
+
     private final Path folder = Folders.fresh(Build.nodes(), "faults");
     private final List<Integer> nodes;
     private final Map<Act.Need, String> lacks = new EnumMap<>(Act.Need.class);
@@ -48,6 +55,8 @@ final class Stage implements AutoCloseable {
     private Optional<S3Server> store = Optional.empty();
     private Optional<UnequalNodes> unequal = Optional.empty();
     private Optional<ClusterOfProcesses> cluster = Optional.empty();
+    private Optional<Security> secured = Optional.empty();
+    private NodeSettings common = NodeSettings.named("node");
     private int slowdown = 1;
 
     /** Prepares for so many nodes. */
@@ -105,6 +114,9 @@ final class Stage implements AutoCloseable {
             store = ifPossible(Act.Need.STORE, this::startStore);
             settings = withStore(settings);
         }
+        if (plan.hasBackup()) {
+            settings = settings.with(BACKUP);
+        }
         if (plan.has(Act.UPGRADE)) {
             settings = settings.running(Version.lastRelease());
             lacks.put(Act.Need.RAISED_LEVEL, "the level is not raised yet");
@@ -116,13 +128,24 @@ final class Stage implements AutoCloseable {
         if (plan.mixed() || !has(Act.Need.EQUAL_NODES)) {
             makeUnequal(plan.secured() ? security.ofWorker() : Map.of());
         }
+        secured = Optional.of(security).filter(any -> plan.secured());
+        common = plan.secured() ? security.secure(settings) : settings;
+        cluster = Optional.of(ClusterOfProcesses.start(sites.subList(0, nodes.size()), common, this::settingsOf));
+        secured.ifPresent(own -> own.admitClients(cluster()));
+    }
+
+    /** Kills all nodes, and starts so many empty ones at their sites. The super user then runs the restore on those. */
+    void loseCluster(int count, Runnable restore) {
+        ClusterOfProcesses lost = cluster();
+        lost.nodes().forEach(OttlaProcess::kill9);
         cluster = Optional.of(ClusterOfProcesses.start(
-                sites.subList(0, nodes.size()),
-                plan.secured() ? security.secure(settings) : settings,
-                this::settingsOf));
-        if (plan.secured()) {
-            security.admitClients(cluster());
-        }
+                nodes.stream().limit(count).map(lost::site).toList(),
+                common.renamed(folder.getFileName() + "-restored"),
+                (node, same) -> unequal.map(own -> own.withoutFlow(node, same)).orElse(same)));
+        secured.ifPresent(Security::actAsAdmin);
+        restore.run();
+        secured.ifPresent(own -> own.actAsWorker(cluster()));
+        lost.closeAndForget();
     }
 
     private NodeSettings settingsOf(int node, NodeSettings same) {

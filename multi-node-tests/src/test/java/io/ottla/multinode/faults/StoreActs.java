@@ -4,20 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeNetwork;
-import io.ottla.multinode.harness.NodeSettings;
 import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.OttlaProcess;
 import io.ottla.multinode.harness.S3Server;
 import io.ottla.multinode.workload.Load.Work;
-import io.ottla.multinode.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -149,7 +145,7 @@ final class StoreActs {
         tier(node, "flush --topic " + topic);
     }
 
-    private static String tier(OttlaProcess node, String words) {
+    static String tier(OttlaProcess node, String words) {
         return Ottla.through(node, ("tier " + words).split(" ", -1)).output();
     }
 
@@ -161,23 +157,5 @@ final class StoreActs {
                 .map(ConsumerRecord::offset)
                 .containsExactlyElementsOf(LongStream.range(0, records).boxed().toList());
         scene.deleteTopic(topic);
-    }
-
-    /** A new cluster restores a topic whose work has finished, and the topic's history must hold there too. */
-    static void restore(Stage stage, String topic, Workload finished) {
-        OttlaProcess old = stage.cluster().node(1);
-        flush(old, topic);
-        String id;
-        try (Admin admin = JavaClients.admin(old.bootstrap())) {
-            id = JavaClients.get(admin.describeCluster().clusterId());
-        }
-        NodeSettings settings = stage.withStore(NodeSettings.named("restored"))
-                .with("offsets.topic.num.partitions", "1")
-                .with("transaction.state.log.num.partitions", "1");
-        try (OttlaProcess restored = OttlaProcess.start(settings)) {
-            tier(restored, "restore --execute --topic " + topic + " --from=" + id);
-            finished.checkMirror(restored.bootstrap(), Optional.empty());
-            restored.closeAndForget();
-        }
     }
 }

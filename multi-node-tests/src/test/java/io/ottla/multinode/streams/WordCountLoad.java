@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ public final class WordCountLoad implements Load {
 
     private final Peers peers = new Peers();
     private final AtomicLong counted = new AtomicLong();
+    private final String topic;
+    private final Workload.Traffic traffic;
+    private final Map<String, Integer> written;
     private final String bootstrap;
     private final String counts;
     private final PeerProcess instance;
@@ -37,13 +41,21 @@ public final class WordCountLoad implements Load {
     private boolean passed;
 
     /** Creates the topics, and starts the application. The topic has its lines. */
-    public WordCountLoad(String topic, Workload.Traffic traffic) {
+    public static WordCountLoad start(String topic, Workload.Traffic traffic) {
+        for (String name : List.of(topic, topic + "-counts")) {
+            JavaClients.createTopic(
+                    traffic.bootstrap(), new NewTopic(name, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+        }
+        return new WordCountLoad(topic, traffic, Map.of());
+    }
+
+    /** Begins with an empty state folder. The topic has these words already. */
+    private WordCountLoad(String topic, Workload.Traffic traffic, Map<String, Integer> before) {
+        this.topic = topic;
+        this.traffic = traffic;
+        written = new TreeMap<>(before);
         bootstrap = traffic.bootstrap();
         counts = topic + "-counts";
-        for (String name : List.of(topic, counts)) {
-            JavaClients.createTopic(
-                    bootstrap, new NewTopic(name, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
-        }
         Path dir = peers.folder(topic);
         Stream<String> own = Stream.of(
                 bootstrap,
@@ -86,13 +98,21 @@ public final class WordCountLoad implements Load {
 
     @Override
     public void finish() {
-        Map<String, Integer> written = lines.finish();
+        lines.finish().forEach((word, count) -> written.merge(word, count, Integer::sum));
         reader.awaitTotal(StreamsIT.total(written));
         running = false;
         instance.terminate();
         assertThat(StreamsIT.byWord(reader.finish(JavaClients.ends(bootstrap, counts))))
                 .isEqualTo(StreamsIT.oneByOne(written));
         passed = true;
+    }
+
+    @Override
+    public void goOnAfterRestore() {
+        try (WordCountLoad next = new WordCountLoad(topic, traffic, written)) {
+            next.reader.awaitTotal(StreamsIT.total(written) + UNCOUNTED_MAX);
+            next.finish();
+        }
     }
 
     @Override

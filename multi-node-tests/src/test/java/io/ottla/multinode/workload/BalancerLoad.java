@@ -85,6 +85,8 @@ public final class BalancerLoad implements Load {
 
     @Override
     public void finish() {
+        // A broker from which an operator has moved replicas gets none until then.
+        Ottla.at(cluster.bootstrap(), "cluster", "balance", "--execute").output();
         await("the balancer spreads " + topic)
                 .atMost(ClusterOfProcesses.WITHIN)
                 .untilAsserted(() -> assertThat(cluster.holders(topic)).hasSizeGreaterThan(2));

@@ -27,6 +27,12 @@ public interface Load extends AutoCloseable {
     /** Ends the work and checks what the clients were told. The cluster is whole. */
     void finish();
 
+    /** After closing: deletes the connectors and links that it has made. */
+    default void remove() {}
+
+    /** After closing: a restored cluster has taken the place of the first. Follows the manual, and checks that the work goes on. */
+    default void goOnAfterRestore() {}
+
     @Override
     void close();
 }
