@@ -42,8 +42,13 @@ record BackupRestore(TopicRestore topics, Optional<StateIndex> index, Optional<S
                         .filter(since -> since.why() == Tombstone.Kept.DELETED && since.sinceMs() >= savedMs)
                         .isPresent())
                 .forEach(one -> living.remove(one.topicId()));
-        Map<Boolean, List<FoundTopic>> counts = all.stream()
-                .collect(Collectors.partitioningBy(one -> one.retired().isEmpty() || living.contains(one.topicId())));
+        // A deleted topic also keeps the folders that it has taken over.
+        Set<String> kept = all.stream()
+                .filter(one -> one.retired().isPresent() && !living.contains(one.topicId()))
+                .flatMap(one -> one.folders().stream())
+                .collect(Collectors.toSet());
+        Map<Boolean, List<FoundTopic>> counts =
+                all.stream().collect(Collectors.partitioningBy(one -> !kept.contains(one.folder())));
         List<FoundTopic> live = Objects.requireNonNull(counts.get(true));
         if (named && live.isEmpty()) {
             return all;
