@@ -42,6 +42,7 @@ final class AtLeastOnce implements Delivery {
     private final SourceProgress<Map<String, ?>, Map<String, ?>> progress = new SourceProgress<>();
     private final Queue<Runnable> refusals = new ConcurrentLinkedQueue<>();
 
+    private final Bystanders bystanders = new Bystanders();
     private final AtomicInteger written = new AtomicInteger();
     private final TaskScope scope;
     private final SourceCallbacks task;
@@ -91,8 +92,17 @@ final class AtLeastOnce implements Delivery {
             acknowledge(ticket, source, null);
             return;
         }
+        write(ticket, source, record);
+    }
+
+    private void write(
+            Ticket<Map<String, ?>, Map<String, ?>> ticket, SourceRecord source, ProducerRecord<byte[], byte[]> record) {
         inFlight.sending(record.topic());
         writer.send(record, (metadata, error) -> {
+            if (bystanders.keeps(record, error, () -> write(ticket, source, record))) {
+                inFlight.complete(false);
+                return;
+            }
             if (error == null) {
                 written.incrementAndGet();
                 scope.memory().sent();
@@ -208,8 +218,15 @@ final class AtLeastOnce implements Delivery {
     }
 
     private void handleRefusals() {
+        boolean sendsAgain = !bystanders.isEmpty();
+        if (sendsAgain) {
+            producer.flush();
+        }
         for (Runnable next = refusals.poll(); next != null; next = refusals.poll()) {
             next.run();
+        }
+        if (sendsAgain) {
+            bystanders.take().forEach(Runnable::run);
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Callback;
@@ -24,6 +25,8 @@ import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -47,6 +50,7 @@ class PluginHostTest implements ClientFactory, TaskListener {
     private Runnable abandon = () -> {};
     private Optional<Exception> refusal = Optional.empty();
     private boolean acknowledging = true;
+    private BiConsumer<ProducerRecord<byte[], byte[]>, Callback> broker;
 
     @Test
     void statusNamesTheTopicThatAcknowledgesNothing() {
@@ -115,6 +119,33 @@ class PluginHostTest implements ClientFactory, TaskListener {
             refusal = Optional.of(error);
             assertThat(run("disabled", "cannot write a record")).isEmpty();
         }
+    }
+
+    /** The first two records share a batch, and the next batch is stored before the task hears of the refusal. */
+    @Test
+    void aWrongRecordCostsNoGoodOneAndEachKeyEndsWithItsLastValue() {
+        config.putAll(Map.of(
+                "errors.tolerance", "all", "key.converter", "StringConverter", "value.converter", "StringConverter"));
+        taskClass = KeyedTask.class;
+        List<String> stored = new ArrayList<>();
+        List<Runnable> answers = new ArrayList<>();
+        List<Exception> errors = List.of(
+                new KafkaException(
+                        "Failed to append record because it was part of a batch which had one more more invalid records"),
+                new InvalidRecordException("wrong"));
+        broker = (record, callback) -> {
+            Exception error = answers.size() < errors.size() ? errors.get(answers.size()) : null;
+            if (error == null) {
+                stored.add(new String(record.value(), UTF_8));
+            }
+            answers.add(() -> callback.onCompletion(null, error));
+            if (answers.size() >= 4) {
+                answers.subList(answers.size() == 4 ? 0 : answers.size() - 1, answers.size())
+                        .forEach(Runnable::run);
+            }
+        };
+        assertThat(run("disabled", "exhausted")).containsExactly("{\"at\":3}");
+        assertThat(stored).containsExactly("a2", "c3", "a0", "a2");
     }
 
     @Test
@@ -217,6 +248,10 @@ class PluginHostTest implements ClientFactory, TaskListener {
                     @Override
                     public synchronized Future<RecordMetadata> send(
                             ProducerRecord<byte[], byte[]> record, Callback callback) {
+                        if (broker != null && record.topic().equals("t")) {
+                            broker.accept(record, callback);
+                            return new CompletableFuture<>();
+                        }
                         if (refusal.isEmpty() || !record.topic().equals("t")) {
                             return super.send(record, callback);
                         }
@@ -292,6 +327,19 @@ class PluginHostTest implements ClientFactory, TaskListener {
         @Override
         public void commit() {
             PluginFailuresTest.throwUndeclared(new IOException("planned"));
+        }
+    }
+
+    public static final class KeyedTask extends DemoTask {
+        @Override
+        public List<SourceRecord> poll() {
+            super.poll();
+            return IntStream.range(0, 4)
+                    .mapToObj(at -> {
+                        String key = "abac".substring(at, at + 1);
+                        return new SourceRecord(Map.of(), Map.of("at", at), "t", null, key, null, key + at);
+                    })
+                    .toList();
         }
     }
 
