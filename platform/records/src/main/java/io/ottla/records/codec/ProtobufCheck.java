@@ -67,8 +67,9 @@ final class ProtobufCheck {
             if (field != null) {
                 seen.set(field.getIndex());
                 field(field, WireFormat.getTagWireType(tag));
-            } else if (!type.isExtensionNumber(number) || !in.skipField(tag)) {
-                throw new IOException(type.getFullName() + " has no field number " + number);
+            } else {
+                // An older class passes the fields of a newer version on, under its own schema.
+                require(tag != 0 && in.skipField(tag), "a group does not end where it should");
             }
         }
         for (FieldDescriptor field : required.computeIfAbsent(type, ProtobufCheck::requiredOf)) {
@@ -79,8 +80,14 @@ final class ProtobufCheck {
         }
     }
 
+    /** A map's missing value becomes an empty message, which may lack required fields. */
     private static List<FieldDescriptor> requiredOf(Descriptor type) {
-        return type.getFields().stream().filter(FieldDescriptor::isRequired).toList();
+        return type.getFields().stream()
+                .filter(field -> field.isRequired()
+                        || (type.getOptions().getMapEntry()
+                                && field.getType() == FieldDescriptor.Type.MESSAGE
+                                && field.getMessageType().getFields().stream().anyMatch(FieldDescriptor::isRequired)))
+                .toList();
     }
 
     private void field(FieldDescriptor field, int wire) throws IOException {
@@ -105,7 +112,9 @@ final class ProtobufCheck {
             int outer = in.pushLimit(in.readRawVarint32());
             message(field.getMessageType(), 0);
             in.popLimit(outer);
-        } else if (field.getType() == FieldDescriptor.Type.ENUM && field.legacyEnumFieldTreatedAsClosed()) {
+        } else if (field.getType() == FieldDescriptor.Type.ENUM
+                && field.isRequired()
+                && field.legacyEnumFieldTreatedAsClosed()) {
             require(field.getEnumType().findValueByNumber(in.readEnum()) != null, "an enum has no such number");
         } else if (field.needsUtf8Check()) {
             in.readStringRequireUtf8();
