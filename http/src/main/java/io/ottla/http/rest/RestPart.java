@@ -11,6 +11,7 @@ import io.ottla.http.rest.settings.ProduceLimits;
 import io.ottla.http.rest.settings.RestSettings;
 import io.ottla.http.rest.settings.RestSettingsBuilder;
 import io.ottla.limits.ReadMemory;
+import io.ottla.parts.ContractPreview;
 import io.ottla.parts.Part;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.SettingGroup;
@@ -108,6 +109,7 @@ public final class RestPart implements Part {
                 new RegistryFormats(
                         RegistryPart.registry(node), node.settings(SETTINGS).getBoolean(RegistryFormats.ALLOW_NULL)));
         proxy.describeAlso(node.shared(ApiDescriptions.class, ApiDescriptions::new));
+        proxy.preview(ContractPreview.of(node));
         MemberService.topicReplicas().forEach(node::keepReplicas);
         node.peers().onNewKey(() -> proxy.members().sealAgain());
         return new Running(proxy, proxy.health(), proxy);

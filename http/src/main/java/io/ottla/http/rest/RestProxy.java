@@ -18,6 +18,7 @@ import io.ottla.http.rest.stream.RecordStreams;
 import io.ottla.http.rest.v2.V2Endpoints;
 import io.ottla.http.rest.v3.ProduceThrottle;
 import io.ottla.http.rest.v3.V3Endpoints;
+import io.ottla.parts.ContractPreview;
 import io.ottla.web.Json;
 import io.ottla.web.RouteSource;
 import io.ottla.web.endpoint.ApiDescriptions;
@@ -49,6 +50,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     private final CallObserver observer;
     private final SchemaFormats schemas;
     private volatile ApiDescriptions otherParts = new ApiDescriptions();
+    private volatile ContractPreview.Judge contracts = (principal, client, record) -> Optional.empty();
     private @Nullable KafkaClients clients;
     private @Nullable MemberService members;
     private @Nullable Queues queues;
@@ -73,6 +75,11 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     /** Adds the endpoints of other parts to {@code /openapi.json}. */
     void describeAlso(ApiDescriptions descriptions) {
         otherParts = descriptions;
+    }
+
+    /** Checks records against their topics' contracts before it sends them. */
+    void preview(ContractPreview preview) {
+        contracts = preview::refusal;
     }
 
     @Override
@@ -102,7 +109,7 @@ public final class RestProxy implements RouteSource, AutoCloseable {
     synchronized List<Endpoint> endpoints() {
         KafkaClients kafka = new KafkaClients(settings.get(), system);
         clients = kafka;
-        RecordSender sender = new RecordSender(kafka, new TopicDirectory(kafka, Clock.systemUTC()), system);
+        RecordSender sender = new RecordSender(kafka, new TopicDirectory(kafka, Clock.systemUTC()), contracts, system);
         ReaderPool pool = new ReaderPool(kafka.settings());
         readers = pool;
         MemberService service = members();

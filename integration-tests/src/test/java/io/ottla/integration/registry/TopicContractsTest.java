@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.connect.source.Bystanders;
 import io.ottla.integration.SmallClusters;
 import io.ottla.schemas.Framing;
 import io.ottla.serdes.avro.AvroSerializer;
 import io.ottla.server.cli.Ran;
 import io.ottla.testkit.OttlaCluster;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
@@ -38,6 +42,7 @@ import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceRespo
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -182,10 +187,95 @@ class TopicContractsTest {
                                 .path("violations")
                                 .toString())
                         .contains("\"cause\":\"content\"", "\"records\":2", "\"clients\":[\"raw\"]"));
-        var proxied = registry.send(registry.request("/topics/plain")
-                .header("Content-Type", "application/vnd.kafka.json.v2+json")
-                .POST(java.net.http.HttpRequest.BodyPublishers.ofByteArray(bytes("{'records':[{'value':5}]}"))));
-        assertThat(proxied.text()).contains("subject people");
+        assertThat(proxy("plain", "{'value':5}").toString()).contains("subject people");
+    }
+
+    @Test
+    void theProxyRefusesOnlyTheWrongRecordsAndKeepsTheOrder() throws Exception {
+        json("counts", "{'type':'integer'}");
+        create("proxied", List.of(1), "ottla.schema.validation.json.subject=counts");
+        await().until(() -> proxy("proxied", "{'value':'text'}").toString().contains("subject counts"));
+        int records = 3_000;
+        JsonNode answers = proxy(
+                "proxied",
+                IntStream.range(0, records)
+                        .mapToObj(number -> number % 500 == 7 ? "{'value':'text'}" : "{'value':" + number + "}")
+                        .collect(Collectors.joining(",")));
+        long offset = 0;
+        for (int number = 0; number < records; number++) {
+            JsonNode answer = answers.get(number);
+            if (number % 500 == 7) {
+                assertThat(answer.path("error").asText()).contains("subject counts");
+            } else {
+                assertThat(answer.path("offset").asLong(-1))
+                        .as(answer.toString())
+                        .isEqualTo(offset++);
+            }
+        }
+        assertThat(registry.get("/metrics").text()).contains("{cause=\"content\",mode=\"refuse\",topic=\"proxied\"}");
+    }
+
+    private static JsonNode proxy(String topic, String records) {
+        return registry.send(registry.request("/topics/" + topic)
+                        .header("Content-Type", "application/vnd.kafka.json.v2+json")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(bytes("{'records':[" + records + "]}"))))
+                .json()
+                .path("offsets");
+    }
+
+    /** An application with an older class keeps the fields that it does not know, and writes them under its own schema. */
+    @Test
+    void protobufMayCarryTheFieldsOfANewerVersion() throws Exception {
+        int id = registry.post(
+                        "/subjects/relayed-value/versions",
+                        RegistryHttp.body("syntax = \"proto3\"; message M { int32 a = 1; }", "PROTOBUF"))
+                .expect(200)
+                .json()
+                .path("id")
+                .asInt();
+        try (RawProducer raw = topic("relayed", VALUES, CONTENT)) {
+            assertAccepted(raw.produce(RawProducer.values(Framing.withId(id, new byte[] {0, 8, 1, 18, 1, 'x'}))));
+            assertThat(raw.produce(RawProducer.values(Framing.withId(id, new byte[] {0, 8, 1, 18, 2, 'x'})))
+                            .errorMessage())
+                    .contains("cut off");
+        }
+    }
+
+    @Test
+    void connectTellsAGoodRecordOfARefusedBatchFromAWrongOne() throws Exception {
+        topic("shared", VALUES).close();
+        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "linger.ms", 60_000),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            var good = producer.send(new ProducerRecord<>("shared", avro("shared", order("Shared", 0))));
+            var wrong = producer.send(new ProducerRecord<>("shared", TEXT));
+            producer.flush();
+            assertThatThrownBy(good::get).cause().matches(Bystanders::isBystander);
+            assertThatThrownBy(wrong::get).cause().matches(error -> !Bystanders.isBystander(error));
+        }
+    }
+
+    @Test
+    void aRefusalAbortsOnlyItsTransaction() throws Exception {
+        create("atomic", List.of(1), VALUES, CONTENT);
+        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "transactional.id", "atomic"),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.initTransactions();
+            for (int version = 0; version < 3; version++) {
+                var good = new ProducerRecord<byte[], byte[]>("atomic", avro("atomic", order("Atomic", version)));
+                producer.beginTransaction();
+                assertThatThrownBy(producer.send(new ProducerRecord<>("atomic", TEXT))::get)
+                        .hasCauseInstanceOf(InvalidRecordException.class);
+                producer.abortTransaction();
+                producer.beginTransaction();
+                Future<RecordMetadata> sent = producer.send(good);
+                producer.commitTransaction();
+                assertThat(sent.get().hasOffset()).isTrue();
+            }
+        }
     }
 
     @Test

@@ -7,20 +7,28 @@ import io.ottla.limits.Turns;
 import io.ottla.parts.ContractCounts;
 import io.ottla.protocol.api.ClientConnection;
 import io.ottla.protocol.api.records.Contracts;
+import io.ottla.records.codec.DecodeLimit;
+import io.ottla.records.contract.Breach;
 import io.ottla.records.contract.Contract;
+import io.ottla.records.contract.ContractCheck;
 import io.ottla.server.contract.BatchCheck.Step;
 import io.ottla.storage.append.Rejection;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.record.TimestampType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,6 +97,44 @@ final class ContractChecks implements Contracts, AutoCloseable {
             lines.put(connection.id(), line);
             line.work(waiting);
         }
+    }
+
+    /** Judges one record that is yet to be sent, and blocks meanwhile. Empty if it passes, or if the node cannot tell. */
+    Optional<Breach> preview(String principal, Contract contract, ProducerRecord<byte[], byte[]> record) {
+        var read = new ConsumerRecord<>(
+                record.topic(),
+                0,
+                0,
+                0,
+                TimestampType.CREATE_TIME,
+                -1,
+                -1,
+                record.key(),
+                record.value(),
+                record.headers(),
+                Optional.empty());
+        Optional<Breach> breach = judgeInTurn(principal, contract, read);
+        if (breach.filter(Breach::mayBeOutdated).isEmpty()) {
+            return breach;
+        }
+        if (failedAtMs > Uptime.ms() - OUTAGE_MS) {
+            return Optional.empty();
+        }
+        boolean upToDate = registry.catchUp()
+                .completeOnTimeout(false, BatchCheck.PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .join();
+        failedAtMs = upToDate ? Long.MIN_VALUE : Uptime.ms();
+        return upToDate ? judgeInTurn(principal, contract, read) : Optional.empty();
+    }
+
+    private Optional<Breach> judgeInTurn(String principal, Contract contract, ConsumerRecord<byte[], byte[]> record) {
+        Supplier<Optional<Breach>> judge =
+                () -> new ContractCheck(contract, registry.known(), DecodeLimit.OF_NODE, id -> {}).judge(record);
+        return contract.isOfIds()
+                ? judge.get()
+                : turns.hold(principal, threads, () -> CompletableFuture.supplyAsync(judge, threads))
+                        .toCompletableFuture()
+                        .join();
     }
 
     /** Reads the newest registrations, without waiting for them. */

@@ -38,8 +38,12 @@ final class Findings {
         this.counts = counts;
     }
 
+    static String reason(Breach breach) {
+        return breach.message().substring(0, Math.min(breach.message().length(), MAX_MESSAGE_CHARS));
+    }
+
     void add(int index, Breach breach) {
-        String message = breach.message().substring(0, Math.min(breach.message().length(), MAX_MESSAGE_CHARS));
+        String message = reason(breach);
         note(breach.cause().label(), message);
         if (refuses && listed.size() < MAX_LISTED) {
             if (messages.size() < MAX_MESSAGES) {

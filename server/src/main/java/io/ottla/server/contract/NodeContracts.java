@@ -3,17 +3,25 @@ package io.ottla.server.contract;
 import akka.actor.Cancellable;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.limits.Capability;
 import io.ottla.limits.ContractSettings;
 import io.ottla.parts.ContractCounts;
+import io.ottla.parts.ContractPreview;
 import io.ottla.parts.PartContext;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.records.Contracts;
+import io.ottla.records.contract.Breach;
+import io.ottla.records.contract.Contract;
 import io.ottla.registry.api.RegistryPart;
 import io.ottla.registry.store.RegistrySettings;
+import io.ottla.server.options.PartSettings;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** The data contracts of a node. It starts no thread and no client until a topic has a contract. */
 public final class NodeContracts implements AutoCloseable {
@@ -34,6 +42,10 @@ public final class NodeContracts implements AutoCloseable {
         counts = ContractCounts.of(node);
         checks = new ContractChecks(new RegistryView(() -> RegistryPart.reader(node)), counts);
         node.export(this::metrics);
+        // Else the parts write to another cluster, whose topics this node does not know.
+        if (node.settings(PartSettings.CLIENTS).getString("bootstrap.servers") == null) {
+            ContractPreview.of(node).use(this::refusal);
+        }
         tending = node.system()
                 .scheduler()
                 .scheduleWithFixedDelay(
@@ -43,6 +55,20 @@ public final class NodeContracts implements AutoCloseable {
     /** What the broker asks. */
     public Contracts checks() {
         return checks;
+    }
+
+    private Optional<String> refusal(String principal, String client, ProducerRecord<byte[], byte[]> record) {
+        MetadataImage image = broker.metadata().image();
+        Map<String, String> settings = image.config(ConfigResource.topic(record.topic()));
+        if (!ContractSettings.isOn(settings) || !image.allows(Capability.CONTRACTS)) {
+            return Optional.empty();
+        }
+        Contract contract = Contract.of(record.topic(), settings);
+        Optional<Breach> found = contract.refuses() ? checks.preview(principal, contract, record) : Optional.empty();
+        found.ifPresent(
+                breach -> counts.add(record.topic(), breach.cause().label(), true, 1, client, Findings.reason(breach)));
+        return found.map(
+                breach -> "The record breaks the contract of topic " + record.topic() + ". " + Findings.reason(breach));
     }
 
     /** A broker follows the registry unasked. So it learns of deletions, and knows the schemas when it takes over during an outage. */

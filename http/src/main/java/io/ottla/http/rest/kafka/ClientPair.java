@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The admin client and the producers of one principal, each created at first use. Thread-safe. */
 public final class ClientPair {
+    static final String PRODUCER_ID = "ottla-rest-producer";
+
     private final RestSettings settings;
     private final ClusterClients clients;
     private final ProducerBuffers buffers;
@@ -65,7 +67,7 @@ public final class ClientPair {
         config.put("request.timeout.ms", KafkaClients.DELIVERY_TIMEOUT_MS / 2);
         config.put("buffer.memory", KafkaClients.BUFFER_BYTES);
         config.put("batch.size", 64 << 10);
-        Producer<byte[], byte[]> producer = clients.producer("ottla-rest-producer", config);
+        Producer<byte[], byte[]> producer = clients.producer(PRODUCER_ID, config);
         return new Open(producer, buffers.of(producer, KafkaClients.BUFFER_BYTES));
     }
 

@@ -2,6 +2,7 @@ package io.ottla.http.rest.kafka;
 
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import io.ottla.parts.ContractPreview;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Endpoint;
 import io.ottla.web.endpoint.Right;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.acl.AclOperation;
 
 /** Hands records to the shared producers, on threads that do nothing else. */
@@ -25,9 +27,12 @@ public final class RecordSender {
     private final String principal;
     private final TopicDirectory topics;
     private final Executor blocking;
+    private final ContractPreview.Judge contracts;
 
     /** A sender with the proxy's own clients. */
-    public RecordSender(KafkaClients kafka, TopicDirectory topics, ActorSystem<?> system) {
+    public RecordSender(
+            KafkaClients kafka, TopicDirectory topics, ContractPreview.Judge contracts, ActorSystem<?> system) {
+        this.contracts = contracts;
         this.kafka = kafka;
         this.principal = Rights.ALL.principal();
         this.topics = topics;
@@ -42,6 +47,7 @@ public final class RecordSender {
         this.topics = new TopicDirectory(caller, Clock.systemUTC());
         this.blocking = shared.blocking;
         this.quotas = shared.quotas;
+        this.contracts = shared.contracts;
     }
 
     /** Where {@link InOrder#send} may be called: threads that may block. */
@@ -75,6 +81,10 @@ public final class RecordSender {
         CompletableFuture<RecordMetadata> sent = new CompletableFuture<>();
         topics.writing(record.topic(), sent);
         try {
+            // Calls share batches, and sending the good records of a refused one again would change their order.
+            contracts.refusal(principal, ClientPair.PRODUCER_ID, record).ifPresent(why -> {
+                throw new InvalidRecordException(why);
+            });
             ClientPair clients = kafka.producing();
             int lane = clients.lanes().enter(sequence);
             sent.whenComplete((metadata, failure) -> clients.lanes().leave(sequence));
