@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -75,6 +76,14 @@ final class RawProducer implements AutoCloseable {
                         .put(bytes)
                         .array());
         return this;
+    }
+
+    boolean isAnswered() {
+        try {
+            return socket.getInputStream().available() > 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     PartitionProduceResponse receive() throws IOException {

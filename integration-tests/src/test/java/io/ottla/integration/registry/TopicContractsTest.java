@@ -257,6 +257,18 @@ class TopicContractsTest {
     }
 
     @Test
+    void findsTheSubjectThroughAnAliasAndInAnotherContext() throws Exception {
+        byte[] meant = avro("meant", order("Meant", 0));
+        registry.put("/config/aliased-value", "{\"alias\":\"meant-value\"}").expect(200);
+        int id = registry.register(":.team:nested-value", "\"int\"");
+        try (RawProducer aliased = topic("aliased", VALUES, CONTENT);
+                RawProducer nested = topic("nested", VALUES, CONTENT)) {
+            assertAccepted(aliased.produce(RawProducer.values(meant)));
+            assertAccepted(nested.produce(RawProducer.values(Framing.withId(id, new byte[] {2}))));
+        }
+    }
+
+    @Test
     void aRefusalAbortsOnlyItsTransaction() throws Exception {
         create("atomic", List.of(1), VALUES, CONTENT);
         try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
@@ -377,6 +389,30 @@ class TopicContractsTest {
             damaged.buffer().putLong(damaged.sizeInBytes() - 12, -1);
             assertThat(RawProducer.error(hostile.send(damaged).receive())).isEqualTo(Errors.CORRUPT_MESSAGE);
             assertAccepted(honest.produce(good));
+        }
+    }
+
+    @Test
+    void slowPatternsHoldUpNoOtherConnectionOfTheirUser() throws Exception {
+        json("crowd", "{'type':'string','pattern':'^(a+)+\\\\1b$'}");
+        List<RawProducer> crowd = new ArrayList<>();
+        try (RawProducer honest = topic("crowd", "ottla.schema.validation.json.subject=crowd")) {
+            SimpleRecord[] good = RawProducer.values(bytes("'aab'"));
+            assertAccepted(honest.produce(good));
+            while (crowd.size() < 20) {
+                crowd.add(new RawProducer(cluster.bootstrapServers(1), "crowd").ready());
+            }
+            for (RawProducer slow : crowd) {
+                slow.send(MemoryRecords.withRecords(
+                        Compression.NONE, RawProducer.values(bytes("'" + "a".repeat(60) + "'"))));
+            }
+            assertAccepted(honest.produce(good));
+            assertAccepted(honest.produce(good));
+            assertThat(crowd).filteredOn(RawProducer::isAnswered).hasSizeLessThan(crowd.size() / 2);
+        } finally {
+            for (RawProducer slow : crowd) {
+                slow.close();
+            }
         }
     }
 

@@ -49,10 +49,11 @@ final class BatchCheck implements AutoCloseable {
     private @Nullable BatchRecords records;
     private @Nullable ContractCheck check;
 
-    /** The record that waits for the registry. */
+    /** The record that waits for the registry, or for a turn among the slow checks. */
     private @Nullable ConsumerRecord<byte[], byte[]> doubted;
 
     private boolean upToDate;
+    private boolean slow;
     private int index;
     private volatile @Nullable Verdict verdict;
 
@@ -88,6 +89,11 @@ final class BatchCheck implements AutoCloseable {
         return deadlineMs;
     }
 
+    /** Whether a record has needed more than a brief check. */
+    boolean isSlow() {
+        return slow;
+    }
+
     /** The verdict, after {@link Step#DONE}. */
     Verdict verdict() {
         return Objects.requireNonNull(verdict);
@@ -118,8 +124,9 @@ final class BatchCheck implements AutoCloseable {
                 return Step.PAUSED;
             }
             ConsumerRecord<byte[], byte[]> record = doubted == null ? next() : doubted;
-            if (record != null && !judge(record)) {
-                return Step.NEEDS_REGISTRY;
+            Step wait = record == null ? null : judge(record);
+            if (wait != null) {
+                return wait;
             }
         }
         return Step.DONE;
@@ -154,16 +161,23 @@ final class BatchCheck implements AutoCloseable {
         return null;
     }
 
-    /** Returns false if the record must wait for the registry. */
-    private boolean judge(ConsumerRecord<byte[], byte[]> record) {
+    /** Null unless the record must wait. */
+    private @Nullable Step judge(ConsumerRecord<byte[], byte[]> record) {
         if (check == null) {
             KnownSchemas known = registry.known();
-            check = new ContractCheck(contract, known, DecodeLimit.OF_NODE, id -> known.admit(contract, id));
+            check = new ContractCheck(
+                    contract, known, slow ? DecodeLimit.OF_NODE : DecodeLimit.BRIEF, id -> known.admit(contract, id));
         }
         Breach breach = check.judge(record).orElse(null);
         if (breach != null && breach.mayBeOutdated() && !upToDate) {
             doubted = record;
-            return false;
+            return Step.NEEDS_REGISTRY;
+        }
+        if (breach != null && breach.cause() == Breach.Cause.UNCHECKABLE && !slow) {
+            doubted = record;
+            slow = true;
+            check = null;
+            return Step.PAUSED;
         }
         doubted = null;
         if (breach != null) {
@@ -172,7 +186,7 @@ final class BatchCheck implements AutoCloseable {
             verdict = breach.cause() == Breach.Cause.UNCHECKABLE ? findings.decided() : null;
         }
         index++;
-        return true;
+        return null;
     }
 
     @Override

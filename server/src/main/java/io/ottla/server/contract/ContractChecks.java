@@ -24,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,7 +44,9 @@ final class ContractChecks implements Contracts, AutoCloseable {
     private static final int TURNS =
             Math.max(2, Math.min(6, Runtime.getRuntime().availableProcessors() / 2));
 
-    private static final int THREADS = TURNS + (TURNS + 1) / 2;
+    /** Both kinds of turns have a reserve for other principals. */
+    private static final int THREADS = TURNS + (TURNS + 1) / 2 + 2;
+
     private static final long OUTAGE_MS = 30_000;
     private static final String NO_REGISTRY = "the schema registry's topic cannot be read";
 
@@ -51,6 +54,10 @@ final class ContractChecks implements Contracts, AutoCloseable {
     private final ContractCounts counts;
     private final ReadMemory memory = new ReadMemory(HeapShare.CONTRACT_CHECKS, HeapShare.CONTRACT_CHECKS.bytes());
     private final Turns turns = new Turns(TURNS);
+
+    /** A check cannot pause within a record, so the slow ones wait only for each other. */
+    private final Turns slowTurns = new Turns(1);
+
     private final Map<String, Line> lines = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor threads;
     private volatile boolean closed;
@@ -128,13 +135,22 @@ final class ContractChecks implements Contracts, AutoCloseable {
     }
 
     private Optional<Breach> judgeInTurn(String principal, Contract contract, ConsumerRecord<byte[], byte[]> record) {
-        Supplier<Optional<Breach>> judge =
-                () -> new ContractCheck(contract, registry.known(), DecodeLimit.OF_NODE, id -> {}).judge(record);
-        return contract.isOfIds()
-                ? judge.get()
-                : turns.hold(principal, threads, () -> CompletableFuture.supplyAsync(judge, threads))
-                        .toCompletableFuture()
-                        .join();
+        Function<DecodeLimit, Optional<Breach>> judge =
+                limit -> new ContractCheck(contract, registry.known(), limit, id -> {}).judge(record);
+        if (contract.isOfIds()) {
+            return judge.apply(DecodeLimit.OF_NODE);
+        }
+        Optional<Breach> brief = await(turns, principal, () -> judge.apply(DecodeLimit.BRIEF));
+        return brief.filter(breach -> breach.cause() == Breach.Cause.UNCHECKABLE)
+                        .isEmpty()
+                ? brief
+                : await(slowTurns, principal, () -> judge.apply(DecodeLimit.OF_NODE));
+    }
+
+    private <T> T await(Turns kind, String principal, Supplier<T> work) {
+        return kind.hold(principal, threads, () -> CompletableFuture.supplyAsync(work, threads))
+                .toCompletableFuture()
+                .join();
     }
 
     /** Reads the newest registrations, without waiting for them. */
@@ -190,7 +206,8 @@ final class ContractChecks implements Contracts, AutoCloseable {
 
         void work(Waiting first) {
             BatchCheck check = first.check();
-            turns.hold(principal, threads, () -> CompletableFuture.supplyAsync(() -> slice(check), threads))
+            (check.isSlow() ? slowTurns : turns)
+                    .hold(principal, threads, () -> CompletableFuture.supplyAsync(() -> slice(check), threads))
                     .whenCompleteAsync(
                             (step, failure) -> proceed(first, failure == null ? step : failed(check, failure)),
                             threads);

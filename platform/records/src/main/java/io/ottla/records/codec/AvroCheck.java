@@ -12,14 +12,14 @@ final class AvroCheck {
     private final AvroInput in;
     private final Steps steps;
 
-    private AvroCheck(byte[] bytes) {
+    private AvroCheck(byte[] bytes, boolean brief) {
         in = new AvroInput(bytes);
-        steps = new Steps(bytes.length, "the data claims too many values");
+        steps = new Steps(bytes.length, brief, "the data claims too many values");
     }
 
     /** As {@link PlainCodec#misfit}. */
-    static Optional<String> misfit(Schema schema, byte[] bytes) {
-        AvroCheck check = new AvroCheck(bytes);
+    static Optional<String> misfit(Schema schema, byte[] bytes, boolean brief) {
+        AvroCheck check = new AvroCheck(bytes, brief);
         try {
             check.value(schema, 0);
             require(check.in.decoder.isEnd(), "bytes are left behind the last field");

@@ -80,7 +80,7 @@ final class BoundedCheck extends ExecutionContext {
         return errors(schema, value, new Steps(bytes));
     }
 
-    private static List<Error> errors(Schema schema, JsonNode value, Steps steps) {
+    static List<Error> errors(Schema schema, JsonNode value, Steps steps) {
         BoundedCheck check = new BoundedCheck(schema, steps);
         STEPS.set(check.steps);
         try {

@@ -37,11 +37,11 @@ final class JsonSchemaCodec {
     }
 
     /** As {@link PlainCodec#misfit}. The names of members may be data too, so those that the schema lacks are shown as {@code *}. */
-    Optional<String> misfit(JsonNode data, int bytes) {
+    Optional<String> misfit(JsonNode data, Steps steps) {
         requirePlainNumbers(data);
         List<Error> errors;
         try {
-            errors = BoundedCheck.errors(schema, data, bytes);
+            errors = BoundedCheck.errors(schema, data, steps);
         } catch (UnfitData tooCostly) {
             throw tooCostly;
         } catch (RuntimeException e) {

@@ -54,7 +54,7 @@ record PlainAvro(Schema schema) implements PlainCodec {
     public Optional<String> misfit(ByteBuffer bytes, DecodeLimit limit) {
         return schema.getType() == Schema.Type.BYTES
                 ? Optional.empty()
-                : AvroCheck.misfit(schema, Utils.toArray(bytes));
+                : AvroCheck.misfit(schema, Utils.toArray(bytes), limit.brief());
     }
 
     @Override

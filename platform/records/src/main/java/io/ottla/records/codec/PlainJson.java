@@ -50,7 +50,7 @@ final class PlainJson implements PlainCodec {
         Optional<JsonNode> data = JsonData.parse(all);
         return data.isEmpty()
                 ? Optional.of("The bytes are not JSON, or nest too deeply")
-                : validator().misfit(data.get(), all.length);
+                : validator().misfit(data.get(), new Steps(all.length, limit.brief()));
     }
 
     @Override
