@@ -44,6 +44,36 @@ class HttpRightsTest extends SecuredHttpNodes {
     }
 
     @Test
+    void aContractHoldsForAWriterWhoMayNotReadItsSubject() throws Exception {
+        expect(
+                200,
+                "admin",
+                "POST /subjects/counts/versions",
+                "{'schemaType':'JSON','schema':'{\\'type\\':\\'integer\\'}'}");
+        expect(
+                201,
+                "admin",
+                "POST " + v3 + "/topics",
+                "{'topic_name':'a-bound','partitions_count':1,'configs':["
+                        + "{'name':'ottla.schema.validation.json.subject','value':'counts'},{'name':'ottla.schema.validation.mode','value':'count'}]}");
+        produce("alice", "a-bound", RECORD);
+        soon().untilAsserted(
+                        () -> assertThat(send(1, "admin", "GET /metrics", "").body()
+                                        + send(2, "admin", "GET /metrics", "").body())
+                                .contains("{cause=\"content\",mode=\"count\",topic=\"a-bound\"}"));
+        expect(
+                204,
+                "admin",
+                "PUT " + v3 + "/topics/a-bound/configs/ottla.schema.validation.mode",
+                "{'value':'refuse'}");
+        soon().until(
+                        () -> send(1, "alice", "POST " + v3 + "/topics/a-bound/records", RECORD)
+                                .body(),
+                        body -> body.contains("subject counts"));
+        produce("alice", "a-bound", "{'value':{'type':'JSON','data':7}}");
+    }
+
+    @Test
     void onlyHealthIsOpenWithoutALogin() throws Exception {
         assertThat(status(client, request(1, "/health/live"))).isEqualTo(200);
         assertThat(status(client, request(1, "/topics"))).isEqualTo(401);
