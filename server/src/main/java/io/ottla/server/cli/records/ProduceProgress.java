@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,14 +44,18 @@ final class ProduceProgress {
     /** The broker has answered for a record. */
     void answered(int lineBytes, @Nullable Exception failure) {
         if (failure != null) {
-            firstFailure.compareAndSet(null, failure);
+            // The good records of a refused batch get a plain KafkaException, which does not say what is wrong.
+            firstFailure.updateAndGet(first -> first == null
+                            || (first.getClass() == KafkaException.class && failure instanceof InvalidRecordException)
+                    ? failure
+                    : first);
             return;
         }
         records.increment();
         bytes.add(lineBytes);
     }
 
-    /** The first failure of a record, if any. */
+    /** The first failure of a record, if any. In a refused batch it is that of the first wrong record. */
     Optional<Exception> failure() {
         return Optional.ofNullable(firstFailure.get());
     }
