@@ -2,7 +2,10 @@ package io.ottla.streams.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -13,17 +16,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.TaskMetadata;
+import org.apache.kafka.streams.errors.ErrorHandlerContext;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
 import org.apache.kafka.streams.errors.MissingSourceTopicException;
+import org.apache.kafka.streams.errors.ProductionExceptionHandler;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.apache.kafka.streams.kstream.KStream;
@@ -32,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Inputs that are quiet, deleted or truncated. */
+/** Inputs that are quiet, deleted or truncated, and records that an output refuses. */
 @Tag("system")
 @Tag("part:streams")
 class InputsTest extends OnCluster {
@@ -209,5 +219,51 @@ class InputsTest extends OnCluster {
 
     private static TaskMetadata activeTask(KafkaStreams streams) {
         return activeTasks(streams).findFirst().orElseThrow();
+    }
+
+    /** Skips every record that cannot be sent. */
+    public static final class Skipping implements ProductionExceptionHandler {
+        @Override
+        public Response handleError(
+                ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception exception) {
+            return Response.resume();
+        }
+
+        @Override
+        public void configure(Map<String, ?> configs) {}
+    }
+
+    @Test
+    void aSkippedRecordThatTheBrokerRefusesCostsNoOther() {
+        String table = id + "-table";
+        Brokers.await(admin.createTopics(
+                        List.of(new NewTopic(table, 1, (short) 1).configs(Map.of("cleanup.policy", "compact"))))
+                .all());
+        settings.put("production.exception.handler", Skipping.class);
+        write(IntStream.range(0, 20_000).mapToObj(String::valueOf).toArray(String[]::new));
+        // A compacted topic refuses a record without a key.
+        builder.<String, String>stream(id)
+                .selectKey((key, value) ->
+                        Integer.parseInt(value) % 1_000 == 7 ? null : "key " + Integer.parseInt(value) % 3_000)
+                .to(table);
+        start(builder);
+        await(() -> committed(id) == 20_000);
+
+        Set<String> values = new HashSet<>();
+        Map<String, Integer> last = new HashMap<>();
+        try (var consumer = new KafkaConsumer<>(connection(), new StringDeserializer(), new StringDeserializer())) {
+            TopicPartition partition = new TopicPartition(table, 0);
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofMillis(100)).forEach(one -> {
+                    values.add(one.value());
+                    last.put(one.key(), Integer.valueOf(one.value()));
+                });
+            }
+        }
+        assertThat(values.size()).isEqualTo(19_980);
+        assertThat(last.values()).allMatch(value -> value >= 17_000);
     }
 }

@@ -46,6 +46,7 @@ final class Output implements TaskOutput, AutoCloseable {
     private volatile @Nullable Producer<byte[], byte[]> producer;
     private AtomicReference<RuntimeException> failure = new AtomicReference<>();
     private Queue<Runnable> rejected = new ConcurrentLinkedQueue<>();
+    private Bystanders bystanders = new Bystanders();
     private boolean pending;
     private final Instance app;
     private final String thread;
@@ -104,7 +105,15 @@ final class Output implements TaskOutput, AutoCloseable {
     public void send(
             ProducerRecord<byte[], byte[]> record, LocalTask from, String node, @Nullable RecordContext source) {
         Queue<Runnable> errors = rejected;
+        Bystanders others = bystanders;
         guarded(() -> sendChecked(record, (written, error) -> {
+            // A transaction cannot go on after a refusal.
+            if (others.concern(error) && !app.settings().exactlyOnce()) {
+                others.note(record, error == null, () -> send(record, from, node, source));
+                if (error != null) {
+                    return;
+                }
+            }
             if (error != null) {
                 errors.add(() -> handle(record, error, from, new ErrorContext(source, node, from.id())));
             } else if (record.partition() != null) {
@@ -152,8 +161,19 @@ final class Output implements TaskOutput, AutoCloseable {
         from.core().meters().dropped.record();
     }
 
-    /** Asks the handler about failed sends, on the stream thread. */
+    /** Asks the handler about failed sends, on the stream thread. If it lets the wrong records go, the others of their batches are written. */
     void check() {
+        handleRejected();
+        while (bystanders.areWaiting()) {
+            connect().flush();
+            handleRejected();
+            bystanders.take().forEach(Runnable::run);
+            connect().flush();
+            handleRejected();
+        }
+    }
+
+    private void handleRejected() {
         for (Runnable next = rejected.poll(); next != null; next = rejected.poll()) {
             next.run();
         }
@@ -197,5 +217,6 @@ final class Output implements TaskOutput, AutoCloseable {
         pending = false;
         failure = new AtomicReference<>();
         rejected = new ConcurrentLinkedQueue<>();
+        bystanders = new Bystanders();
     }
 }
