@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes blocks of producer ids from the controller and hands them out one by one. Thread-safe. */
 public final class ProducerIdBlocks implements ProducerIds {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final int brokerId;
-    private final ControllerClient controller;
+    private final Supplier<CompletionStage<Controller.ProducerIdsAllocated>> allocation;
     private final LongSupplier firstUnallocated;
     private @Nullable CompletionStage<@Nullable Void> refill;
     private long next;
@@ -22,9 +22,13 @@ public final class ProducerIdBlocks implements ProducerIds {
 
     /** Ids for this broker's clients. {@code firstUnallocated} gives the next block's start, as the node's metadata has it. */
     public ProducerIdBlocks(int brokerId, ControllerClient controller, LongSupplier firstUnallocated) {
+        this(() -> controller.allocateProducerIds(brokerId, TIMEOUT), firstUnallocated);
+    }
+
+    ProducerIdBlocks(
+            Supplier<CompletionStage<Controller.ProducerIdsAllocated>> allocation, LongSupplier firstUnallocated) {
+        this.allocation = allocation;
         this.firstUnallocated = firstUnallocated;
-        this.brokerId = brokerId;
-        this.controller = controller;
     }
 
     @Override
@@ -35,8 +39,9 @@ public final class ProducerIdBlocks implements ProducerIds {
             return CompletableFuture.completedFuture(next++);
         }
         CompletionStage<@Nullable Void> running = refill;
-        if (running == null) {
-            running = controller.allocateProducerIds(brokerId, TIMEOUT).handle(this::refilled);
+        // An answer that comes at once is taken before its stage is stored here.
+        if (running == null || running.toCompletableFuture().isDone()) {
+            running = allocation.get().handle(this::refilled);
             refill = running;
         }
         return running.thenCompose(done -> next());
