@@ -61,7 +61,7 @@ annotations: {{- toYaml . | nindent 2 }}
 
 {{/* The Secrets under /etc/ottla/secrets, as a JSON array. */}}
 {{- define "ottla.secrets" -}}
-{{ concat .Values.secrets (list .Values.external.tlsSecret .Values.backup.keySecret) | compact | uniq | toJson }}
+{{ concat .Values.secrets (list .Values.external.tlsSecret (.Values.backup).keySecret) | compact | uniq | toJson }}
 {{- end }}
 
 {{/* The StatefulSet that runs now, as JSON. Empty at an installation, and where Helm renders without a cluster. */}}

@@ -72,12 +72,12 @@
     {{- $_ := set $all "listener.name.external.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
   {{- end }}
 {{- end }}
-{{- with .Values.backup.url }}
+{{- with (.Values.backup).url }}
   {{- $_ := set $all "ottla.backup.enable" "true" }}
   {{- $_ := set $all "remote.log.storage.system.enable" "true" }}
   {{- $_ := set $all "ottla.tier.url" . }}
 {{- end }}
-{{- with .Values.backup.keySecret }}
+{{- with (.Values.backup).keySecret }}
   {{- $_ := set $all "ottla.backup.key" (printf "${dir:/etc/ottla/secrets/%s:key}" .) }}
 {{- end }}
 {{- range include "ottla.secrets" . | fromJsonArray }}
