@@ -143,8 +143,9 @@ final class NodeHttp {
             checks.add(running.health());
             routes.add(Right.guard(running.routes()));
         }
-        NodeContracts contracts =
-                resources.add(new NodeContracts(parts.context("contracts", clients, advertised), Broker.of(broker)));
+        NodeContracts contracts = parts.shared(
+                NodeContracts.class,
+                () -> new NodeContracts(parts.context("contracts", clients, advertised), Broker.of(broker)));
         SecretSteps secret = new SecretSteps(Broker.of(broker));
         secret.start(system, peers::signAgain);
         LinkCertificates links = LinkCertificates.start(system, Broker.of(broker));

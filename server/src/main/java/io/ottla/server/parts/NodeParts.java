@@ -60,6 +60,10 @@ public final class NodeParts {
     private final Optional<Tls> tls;
     private final PortSecurity security;
     private final NodeResources resources;
+
+    /** What parts share. It closes after all of them, because they still use it while they stop. */
+    private final NodeResources common;
+
     private final Path dataDirectory;
     private final ByteMeters meters;
     private final BooleanSupplier isStarting;
@@ -91,6 +95,7 @@ public final class NodeParts {
         this.tls = tls;
         this.security = security;
         this.resources = resources;
+        this.common = resources.add(new NodeResources());
     }
 
     /** Refuses settings with which no part could create a Kafka client. */
@@ -129,7 +134,7 @@ public final class NodeParts {
         ClusterClients clients = ownCluster
                 ? plain.vouchingBy(caller -> internal.voucher(HttpUsers.principal(Identity.parse(caller))))
                 : plain;
-        resources.add(clients);
+        common.add(clients);
         return new Context(name, clients, advertised);
     }
 
@@ -146,7 +151,7 @@ public final class NodeParts {
             if (service == null) {
                 service = create.get();
                 services.put(type, service);
-                resources.add(service);
+                common.add(service);
             }
             return type.cast(service);
         }
