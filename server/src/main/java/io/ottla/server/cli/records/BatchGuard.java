@@ -46,7 +46,7 @@ final class BatchGuard {
     }
 
     /** Sends a record; throws a {@link CommandFailure} if it is too large for the topic. */
-    void send(ProducerRecord<byte @Nullable [], byte @Nullable []> message) {
+    void send(ProducerRecord<byte @Nullable [], byte @Nullable []> message, long line) {
         int bytes = length(message.key()) + length(message.value());
         int estimate = bytes + RECORD_OVERHEAD_MAX_BYTES;
         for (Header header : message.headers()) {
@@ -67,7 +67,7 @@ final class BatchGuard {
                 return; // The caller reports the failure of the earlier record.
             }
         }
-        var unused = producer.send(message, (metadata, failure) -> progress.answered(bytes, failure));
+        var unused = producer.send(message, (metadata, failure) -> progress.answered(line, bytes, failure));
         unflushedBytes += estimate;
         if (alone) {
             flush();

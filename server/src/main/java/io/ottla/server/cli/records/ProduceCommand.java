@@ -198,7 +198,7 @@ public final class ProduceCommand implements Callable<Integer> {
 
     private static void send(byte[] line, long number, RecordLines records, BatchGuard guard, IntSupplier partitions) {
         try {
-            records.parse(line, number, partitions).ifPresent(guard::send);
+            records.parse(line, number, partitions).ifPresent(record -> guard.send(record, number));
         } catch (CommandFailure e) {
             throw new CommandFailure("line " + number + ": " + e.getMessage(), e);
         }

@@ -31,8 +31,10 @@ final class ProduceProgress {
     private final long startedNanos = System.nanoTime();
     private final LongAdder records = new LongAdder();
     private final LongAdder bytes = new LongAdder();
-    private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
+    private final AtomicReference<@Nullable Failed> firstFailure = new AtomicReference<>();
     private long reportedNanos = startedNanos;
+
+    private record Failed(long line, Exception error) {}
 
     ProduceProgress(Console console, String topic, boolean quiet, boolean acknowledged) {
         this.acknowledged = acknowledged;
@@ -42,12 +44,13 @@ final class ProduceProgress {
     }
 
     /** The broker has answered for a record. */
-    void answered(int lineBytes, @Nullable Exception failure) {
+    void answered(long line, int lineBytes, @Nullable Exception failure) {
         if (failure != null) {
             // The good records of a refused batch get a plain KafkaException, which does not say what is wrong.
             firstFailure.updateAndGet(first -> first == null
-                            || (first.getClass() == KafkaException.class && failure instanceof InvalidRecordException)
-                    ? failure
+                            || (first.error().getClass() == KafkaException.class
+                                    && failure instanceof InvalidRecordException)
+                    ? new Failed(line, failure)
                     : first);
             return;
         }
@@ -57,13 +60,16 @@ final class ProduceProgress {
 
     /** The first failure of a record, if any. In a refused batch it is that of the first wrong record. */
     Optional<Exception> failure() {
-        return Optional.ofNullable(firstFailure.get());
+        return Optional.ofNullable(firstFailure.get()).map(Failed::error);
     }
 
     /** The command's failure, with the number of acknowledged records. */
     CommandFailure stoppedBy(Exception cause) {
+        Failed first = firstFailure.get();
+        String line = cause instanceof InvalidRecordException && first != null ? "line " + first.line() + ": " : "";
         return new CommandFailure(
-                FailureMessages.of(cause) + " (" + Words.count(records.sum(), "record") + " sent to " + topic + ")",
+                line + FailureMessages.of(cause) + " (" + Words.count(records.sum(), "record") + " sent to " + topic
+                        + ")",
                 cause);
     }
 

@@ -16,11 +16,12 @@ class ProduceProgressTest {
                 new Console(InputStream.nullInputStream(), System.out, System.err, false), "t", true, true);
         var bystander = new KafkaException("Failed to append record because it was part of a batch");
         var wrong = new InvalidRecordException("The value names no schema");
-        progress.answered(1, bystander);
+        progress.answered(1, 1, bystander);
         assertThat(progress.failure()).containsSame(bystander);
-        progress.answered(1, wrong);
-        progress.answered(1, bystander);
-        progress.answered(1, new InvalidRecordException("A later one"));
+        progress.answered(2, 1, wrong);
+        progress.answered(3, 1, bystander);
+        progress.answered(4, 1, new InvalidRecordException("A later one"));
         assertThat(progress.failure()).containsSame(wrong);
+        assertThat(progress.stoppedBy(wrong)).hasMessageStartingWith("line 2: ");
     }
 }
