@@ -77,35 +77,37 @@ record BackupRestore(TopicRestore topics, Optional<StateIndex> index, Optional<S
                 && all.stream().anyMatch(one -> topic.name().equals(one.name() + PLACEMENT));
     }
 
-    /** Without the source offsets that came after the chosen state. */
-    FoundTopic rewound(FoundTopic topic, Optional<RestorePoint.Saved> chosen) throws IOException {
-        if (!SourceOffsets.areIn(
-                topic,
-                new Loader(
-                        Indexes.uncached(topics.store()),
-                        topics.context().backup().key()))) {
+    /** Without the source offsets that came after the chosen state, or else after the oldest. */
+    FoundTopic rewound(FoundTopic topic, Optional<RestorePoint.Saved> chosen, RestorePoint point) throws IOException {
+        Loader loader = new Loader(
+                Indexes.uncached(topics.store()), topics.context().backup().key());
+        if (!SourceOffsets.areIn(topic, loader)) {
             return topic;
         }
-        List<Long> ends = chosen.map(state -> state.topics().get(topic.folder()))
+        Optional<RestorePoint.Saved> state = chosen.or(point::oldest);
+        List<Long> ends = state.map(one -> one.topics().get(topic.folder()))
                 .map(StatePart.Tiered::logEnds)
                 .orElse(List.of());
         FoundTopic cut = topic.below(IntStream.range(0, topic.partitions().size())
                 .mapToObj(number -> number < ends.size() ? ends.get(number) : 0L)
                 .toList());
-        topics.job()
-                .note(
-                        "connect",
-                        topic.name(),
-                        "its connectors stay stopped until 'ottla connect start'. With ACLs, their owners first run 'ottla connect edit NAME --own'"
-                                + (cut.ends().equals(topic.ends())
-                                        ? ""
-                                        : ". Its sources "
-                                                + chosen.filter(any -> !ends.isEmpty())
-                                                        .map(state -> "go on from "
-                                                                + Instant.ofEpochMilli(state.index()
-                                                                        .savedMs()))
-                                                        .orElse("begin anew")
-                                                + ", so they write records twice, and skip none"));
+        String text =
+                "its connectors stay stopped until 'ottla connect start'. With ACLs, their owners first run 'ottla connect edit NAME --own'";
+        if (!cut.ends().equals(topic.ends()) && !ends.isEmpty()) {
+            text += ". Its sources go on from "
+                    + Instant.ofEpochMilli(state.orElseThrow().index().savedMs())
+                    + (chosen.isPresent()
+                            ? ", so they write records twice, and skip none"
+                            : ". The store lacks records from before then");
+        }
+        topics.job().note("connect", topic.name(), text);
+        for (String connector : SourceOffsets.connectorsCutOff(topic, cut, loader)) {
+            topics.job()
+                    .note(
+                            "connector",
+                            connector,
+                            "the store has no offset that is old enough for a part of its source, so it begins anew there");
+        }
         return cut;
     }
 

@@ -148,8 +148,7 @@ record ClusterRestore(
                 if (placements.contains(one) && waits.getAsBoolean()) {
                     continue;
                 }
-                List<TierPointer> pointers =
-                        backup.rewound(one, chosen.or(point::oldest)).pointers();
+                List<TierPointer> pointers = backup.rewound(one, chosen, point).pointers();
                 if (topics.restore(
                         point.withAdopted(one),
                         takeOver,

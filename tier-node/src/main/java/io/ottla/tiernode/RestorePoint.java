@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
@@ -27,14 +29,16 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
 
     static final String REPARTITION = "-repartition";
 
-    /** A state with its tiered topics, by their folders. */
-    record Saved(StateIndex index, Map<String, StatePart.Tiered> topics) {}
+    /** A state with its tiered topics, by their folders, and the names of those that had no copy. */
+    record Saved(StateIndex index, Map<String, StatePart.Tiered> topics, Set<String> uncopied) {}
 
     /** Without the states of the cluster that has this store id. */
     static RestorePoint of(SavedStates states, String ownStoreId) throws IOException {
         List<Saved> saved = new ArrayList<>();
         for (StateIndex index : states.allExcept(ownStoreId)) {
-            saved.add(new Saved(index, states.tieredTopics(Optional.of(index))));
+            Set<String> uncopied = new HashSet<>();
+            states.visit(index, StateIndex.Kind.UNTIERED_TOPICS, part -> uncopied.addAll(part.untieredTopics()));
+            saved.add(new Saved(index, states.tieredTopics(Optional.of(index)), uncopied));
         }
         return new RestorePoint(states, saved);
     }
@@ -88,8 +92,10 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
      * before they are copied. If a state has such records under way, an earlier state counts, whose records were all read by then.
      */
     Optional<Saved> chosen(Job job, Map<String, List<Long>> ends, List<FoundTopic> found) throws IOException {
-        List<Saved> stored =
-                saved.stream().dropWhile(state -> !isStored(state, ends)).toList();
+        List<Saved> stored = saved.stream()
+                .dropWhile(state ->
+                        !isStored(state, ends) || found.stream().anyMatch(topic -> lacksRecordsOf(state, topic)))
+                .toList();
         List<FoundTopic> purged = found.stream()
                 .filter(one -> one.isBackup() && one.name().endsWith(REPARTITION))
                 .toList();
@@ -113,6 +119,13 @@ record RestorePoint(SavedStates states, List<RestorePoint.Saved> saved) {
                                 topic.name(),
                                 "its application lagged, and has deleted records before they were copied. Its results may lack them, unless you reset it"));
         return Optional.of(oldest);
+    }
+
+    /** A state from before a topic's first copy does not say where its log ended, so only the time tells. */
+    private boolean lacksRecordsOf(Saved state, FoundTopic topic) {
+        return topic.isBackup()
+                && state.uncopied().contains(topic.name())
+                && wholeUntil(topic).toEpochMilli() < state.index().savedMs();
     }
 
     private static boolean isUnderWay(Saved state, FoundTopic topic, Map<List<Object>, Long> read) {

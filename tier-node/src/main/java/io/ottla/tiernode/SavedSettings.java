@@ -174,24 +174,22 @@ record SavedSettings(TopicRestore topics, Admin admin, StatePart.Settings saved)
                 topics.job().skip("link", name, "this cluster has a link of that name");
                 return;
             }
-            // The notes of ACLs may be many, and the link needs none of them to begin.
+            // Notes may be many, and the link needs none of them to begin.
             List<String> names = values.keySet().stream()
-                    .sorted(Comparator.comparing(one -> one.startsWith("keeper.acl.")))
+                    .sorted(Comparator.comparing(one -> one.startsWith("keeper.")))
                     .toList();
             boolean made = true;
             for (int from = 0;
                     made && from < names.size() && (from == 0 || topics.job().executes);
                     from += NOTES_AT_ONCE) {
                 Map<String, String> some = new HashMap<>(Map.of(Links.ACTION, from == 0 ? "create" : "update"));
+                some.putAll(Links.endedSearch());
                 names.stream().skip(from).limit(NOTES_AT_ONCE).forEach(one -> some.put(one, values.get(one)));
                 made = alter("link", name, resource, some);
             }
             if (made) {
                 topics.job()
-                        .changed(
-                                "link",
-                                name,
-                                "its mirrors are paused until 'ottla mirror link resume " + name + " --all'");
+                        .changed("link", name, "it copies nothing until 'ottla mirror link resume " + name + " --all'");
             }
         });
     }

@@ -80,7 +80,8 @@ public sealed interface TierChange {
             List<String> adopted,
             List<String> origin,
             @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Uuid> kept,
-            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mirror> mirror)
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mirror> mirror,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean encrypted)
             implements TierChange {
         /** Versions before 0.4.0 send no origin. */
         public Restore {
@@ -89,12 +90,12 @@ public sealed interface TierChange {
 
         /** The same from a kept tombstone. A tiered topic takes these folders over. */
         public Restore ofKept(Uuid id, List<String> folders) {
-            return new Restore(topic, pointers, highestEpoch, folders, origin, Optional.of(id), mirror);
+            return new Restore(topic, pointers, highestEpoch, folders, origin, Optional.of(id), mirror, encrypted);
         }
 
         /** The same up to these pointers, and as a paused mirror if there is one. */
         public Restore as(List<TierPointer> ends, Optional<Mirror> paused) {
-            return new Restore(topic, ends, highestEpoch, adopted, origin, kept, paused);
+            return new Restore(topic, ends, highestEpoch, adopted, origin, kept, paused, encrypted);
         }
     }
 

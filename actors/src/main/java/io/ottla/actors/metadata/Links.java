@@ -73,8 +73,17 @@ public final class Links {
     public static boolean keepsRetention(MetadataImage image, String link, String topic) {
         Map<String, String> settings = image.config(resource(link));
         return KEPT_RETENTION.matcher(settings.getOrDefault(KEEP, "")).find()
-                || settings.containsKey(
-                        "keeper.history." + UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8)));
+                || settings.containsKey(note("history", topic));
+    }
+
+    /** The setting with which a link mirrors no new topics until an operator resumes it. */
+    public static Map<String, String> endedSearch() {
+        return Map.of(note("search_ended", "topics"), "topics=");
+    }
+
+    /** The name of the setting in which a link's keeper has a note. */
+    private static String note(String kind, String subject) {
+        return "keeper." + kind + "." + UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Whether a link's mirrors have their own cleanup policy. */

@@ -125,7 +125,7 @@ class MetadataEventSerializerTest {
                         new TierEvent.BackupChanged(
                                 new Uuid(1, 2),
                                 Optional.of(new Copy(new Uuid(5, 6), "00ff")),
-                                Optional.of(new TopicBackup.Origin("old/topic", 9))),
+                                Optional.of(new TopicBackup.Origin("old/topic", 9, true))),
                         new TierEvent.LoadChanged(new Uuid(1, 2), 4, Optional.of(TierPointer.NONE)),
                         new TierEvent.TombstoneRemoved(new Uuid(3, 4)))),
                 new MetadataEvent.LeaderEpochRaised(new Uuid(1, 2), List.of(0, 1), 65_536),

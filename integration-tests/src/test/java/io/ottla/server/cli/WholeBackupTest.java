@@ -139,6 +139,14 @@ class WholeBackupTest {
                     .offset();
         }
 
+        void set(String name, String value) throws Exception {
+            admin.incrementalAlterConfigs(Map.of(
+                            BROKERS,
+                            List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+        }
+
         void deleteBefore(String topic, long offset) throws Exception {
             new TieredTopic(cluster, admin, topic).deleteBefore(offset);
         }
@@ -205,6 +213,7 @@ class WholeBackupTest {
                 assertThat(wrong.admin.listTopics().names().get()).doesNotContain("orders");
             }
             try (Site fresh = Site.of(nodes().brokers(3).set("ottla.backup.key", KEY))) {
+                source.create("copied-later", 1, Map.of());
                 restoreUnfinishedCopy(fresh, restore);
                 assertThat(fresh.tier(0, restore))
                         .contains(
@@ -217,9 +226,13 @@ class WholeBackupTest {
                 assertState(fresh);
                 source.send("copied", 10);
                 assertThat(mirror(fresh, "status east")).contains("PAUSED");
+                assertThat(mirror(fresh, "describe east --json")).containsPattern("\"finds_topics\" ?: ?false");
+                assertThat(fresh.admin.listTopics().names().get()).doesNotContain("copied-later");
                 mirror(fresh, "resume east --all");
                 await().atMost(PATIENCE)
                         .untilAsserted(() -> assertThat(fresh.read("copied")).isEqualTo(source.read("copied")));
+                await().atMost(PATIENCE)
+                        .until(() -> fresh.admin.listTopics().names().get().contains("copied-later"));
                 assertThat(fresh.tier(0, restore))
                         .contains("topic orders: it is restored already")
                         .doesNotContain("failed");
@@ -293,17 +306,11 @@ class WholeBackupTest {
                         "alice", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret")))
                 .all()
                 .get();
-        site.admin
-                .incrementalAlterConfigs(Map.of(
-                        BROKERS,
-                        List.of(new AlterConfigOp(
-                                new ConfigEntry("message.max.bytes", "2000000"), AlterConfigOp.OpType.SET))))
-                .all()
-                .get();
+        site.set("message.max.bytes", "2000000");
         mirror(
                 site,
-                "create east --source " + source.cluster.bootstrapServers() + " --topics copied --set ssl.key.password="
-                        + PASSWORD);
+                "create east --source " + source.cluster.bootstrapServers()
+                        + " --topics copied.* --set ssl.key.password=" + PASSWORD);
         await().atMost(PATIENCE)
                 .until(() -> site.admin.listTopics().names().get().contains("copied")
                         && site.read("copied").size() == 51);
@@ -361,6 +368,9 @@ class WholeBackupTest {
                     .get();
             for (int end = 10; end <= 30; end += 10) {
                 old.cluster.send("my-offsets", "[\"db\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
+                if (end > 10) {
+                    old.cluster.send("my-offsets", "[\"young\",{\"table\":\"rows\"}]", "{\"row\":" + end + "}");
+                }
                 old.commit("app", "rows", end);
                 // At the second state, the application has yet to read five records, which it then deletes.
                 old.commit("app", "app-counts-repartition", end == 20 ? 15 : end);
@@ -385,7 +395,9 @@ class WholeBackupTest {
                             "so its backup lacks 1 user, topic my-connect-configs",
                             "group app: it repeats work, so it may write or count records twice",
                             "group slow: it may not have read the offsets 2 to 5 of short-0",
-                            "connect my-offsets: its connectors stay stopped");
+                            "connect my-offsets: its connectors stay stopped",
+                            "connector young: the store has no offset")
+                    .doesNotContain("connector db");
             assertThat(fresh.read("rows")).contains("0 has 0 to 20");
             assertThat(fresh.offset("app", "rows")).isEqualTo(10);
             assertThat(fresh.offset("slow", "short")).isEqualTo(6);
@@ -423,16 +435,57 @@ class WholeBackupTest {
             site.tier(0, "erase --topic orders --execute");
             assertThat(site.tier(1, "undelete --topic orders --as again")).contains("keeps no such copy");
             assertThat(storeHas("to be forgotten")).isTrue();
-            site.admin
-                    .incrementalAlterConfigs(Map.of(
-                            BROKERS,
-                            List.of(new AlterConfigOp(
-                                    new ConfigEntry("ottla.backup.retention.ms", "1000"), AlterConfigOp.OpType.SET))))
-                    .all()
-                    .get();
+            site.set("ottla.backup.retention.ms", "1000");
             await().atMost(PATIENCE).until(() -> !storeHas("to be forgotten"));
             site.tier(0, "check --records");
             assertThat(events.readFrom(0)).isEqualTo(numbers(0, 3_010));
+        }
+    }
+
+    @Test
+    void anEncryptedTopicStaysEncryptedUnderAnotherName() throws Exception {
+        try (Site site = Site.of(nodes().set("ottla.backup.key", KEY).set("ottla.backup.encrypt.topics", "cards"))) {
+            site.create("cards", 1, Map.of());
+            site.cluster.send("cards", "customer", PASSWORD);
+            site.tier(0, "flush");
+            site.delete("cards");
+            site.tier(0, "undelete --topic cards --as old --execute");
+            site.tier(0, "flush");
+
+            assertThat(site.read("old")).anyMatch(one -> one.endsWith(PASSWORD));
+            assertThat(storeHas(PASSWORD)).isFalse();
+            assertThat(site.tier(0, "status")).contains("old encrypted");
+        }
+    }
+
+    @Test
+    void aStateFromBeforeAnUnfinishedFirstCopyPromisesNothing() throws Exception {
+        String restore;
+        try (Site old = Site.of(nodes())) {
+            restore = old.restore();
+            old.create("rows", 1, Map.of());
+            old.send("rows", 10);
+            old.create("scratch-results", 1, Map.of());
+            old.commit("app", "rows", 10);
+            try (Producer<String, String> open = old.producer(Map.of("transactional.id", "open"))) {
+                // A copy ends before an open transaction.
+                open.initTransactions();
+                open.beginTransaction();
+                open.send(new ProducerRecord<>("scratch-results", "open")).get();
+                old.send("scratch-results", 10);
+                old.tier(0, "flush");
+                old.set("ottla.backup.exclude", "");
+                await().atMost(PATIENCE)
+                        .until(() -> files(store(), "").stream()
+                                .anyMatch(
+                                        manifest -> has(manifest, "scratch-results") && has(manifest, "retention.ms")));
+                open.close(Duration.ZERO);
+            }
+        }
+        try (Site fresh = Site.of(nodes())) {
+            assertThat(fresh.tier(0, restore))
+                    .contains("It lacks records from before then")
+                    .doesNotContain("skip none");
         }
     }
 

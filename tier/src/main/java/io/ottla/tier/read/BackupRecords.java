@@ -20,9 +20,14 @@ public final class BackupRecords {
 
     /** Of what this pointer commits. */
     public BackupRecords(Loader loader, TierPointer pointer) {
+        this(loader, pointer, pointer.start());
+    }
+
+    /** The same from the batch that has this offset. */
+    public BackupRecords(Loader loader, TierPointer pointer, long from) {
         this.loader = loader;
         this.pointer = pointer;
-        this.offset = pointer.start();
+        this.offset = from;
     }
 
     /** The next one. Waits for the store. */

@@ -112,7 +112,8 @@ public record FoundTopic(
                 takeOver ? folders() : List.of(),
                 origin(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                facts.backup().filter(copy -> !copy.keyId().isEmpty()).isPresent());
     }
 
     /** The same records under another name, and with these settings instead of its own. */

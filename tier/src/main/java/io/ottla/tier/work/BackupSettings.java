@@ -4,6 +4,7 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.Copy;
+import io.ottla.actors.metadata.tier.TopicBackup;
 import io.ottla.tier.format.BackupKey;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -91,7 +92,12 @@ public record BackupSettings(
         // Connect's config topic holds passwords. A node names its placement topic after it.
         if (matches(encrypted, name)
                 || CONNECT_CONFIGS.matcher(name).matches()
-                || image.topics().topic(name + "-placement").isPresent()) {
+                || image.topics().topic(name + "-placement").isPresent()
+                || image.tiers()
+                        .backup(topic.id())
+                        .origin()
+                        .filter(TopicBackup.Origin::encrypted)
+                        .isPresent()) {
             return key.isPresent() ? Treatment.ENCRYPTED : Treatment.LACKS_KEY;
         }
         return Treatment.CLEAR;

@@ -102,7 +102,8 @@ final class BackupDecisions {
                 Optional.empty(),
                 Optional.of(new TopicBackup.Origin(
                         restore.origin().stream().findFirst().orElse(""),
-                        pointers.get(0).next()))));
+                        pointers.get(0).next(),
+                        restore.encrypted()))));
         for (int number = 0; number < pointers.size(); number++) {
             if (pointers.get(number).next() > 0) {
                 events.add(new TierEvent.LoadChanged(topic.id(), number, Optional.of(pointers.get(number))));

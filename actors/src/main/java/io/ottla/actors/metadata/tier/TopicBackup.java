@@ -14,8 +14,8 @@ public record TopicBackup(Optional<Copy> copy, Optional<Origin> origin, PMap<Int
 
     static final TopicBackup NONE = new TopicBackup(Optional.empty(), Optional.empty(), HashTreePMap.empty());
 
-    /** The folder that a topic was loaded from, and where its first partition ended then. */
-    public record Origin(String folder, long firstEnd) {}
+    /** The folder that a topic was loaded from, where its first partition ended then, and whether that copy was encrypted. */
+    public record Origin(String folder, long firstEnd, boolean encrypted) {}
 
     /** What a partition has yet to take from the store. */
     public Optional<TierPointer> load(int partition) {
