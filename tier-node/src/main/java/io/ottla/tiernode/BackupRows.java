@@ -82,7 +82,8 @@ record BackupRows(TierContext context) {
             MetadataImage image,
             Optional<String> name,
             Map<Integer, List<Told>> told,
-            List<TierStatus.PartitionRow> tiered) {
+            List<TierStatus.PartitionRow> tiered,
+            boolean savesState) {
         Map<List<Object>, Told> known = new HashMap<>();
         told.forEach((broker, some) ->
                 some.forEach(one -> known.put(List.of(broker, one.topic(), one.partition()), one)));
@@ -107,7 +108,7 @@ record BackupRows(TierContext context) {
                 .mapToLong(row -> Objects.requireNonNullElse(row.wholeMs(), 0L))
                 .min()
                 .orElse(nowMs);
-        return new TierStatus.Backup(wholeMs > 0 && settings.enabled() ? wholeMs : null, rows);
+        return new TierStatus.Backup(wholeMs > 0 && settings.enabled() && savesState ? wholeMs : null, rows);
     }
 
     private TierStatus.TopicRow row(

@@ -253,12 +253,14 @@ final class StateSaver implements WarningSource {
                             + " 'ottla tier restore --in-place'",
                     0));
         }
+        trouble(nowMs)
+                .ifPresent(text -> found.accept(Finding.of(WarningKind.TIERED_STORAGE, "the saved state", text, 0)));
+    }
+
+    /** Why this broker's last attempt has saved nothing. */
+    synchronized Optional<String> trouble(long nowMs) {
         boolean hangs = nowMs - runningSinceMs.orElse(nowMs) > HANGS_AFTER_MS;
-        (hangs ? Optional.of("an attempt has not ended in five minutes") : failure)
-                .ifPresent(reason -> found.accept(Finding.of(
-                        WarningKind.TIERED_STORAGE,
-                        "the saved state",
-                        "cannot save offsets, schemas, ACLs and quotas: " + reason,
-                        0)));
+        return (hangs ? Optional.of("an attempt has not ended in five minutes") : failure)
+                .map(reason -> "cannot save offsets, schemas, ACLs and quotas: " + reason);
     }
 }

@@ -9,6 +9,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.time.Uptime;
 import io.ottla.limits.Capability;
 import io.ottla.tier.TierAdmin;
 import io.ottla.tier.state.Blockage;
@@ -32,7 +33,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the metadata with what each broker knows of the partitions that it leads. No method blocks. */
-record StatusCollector(TierContext context, PeerClient peers) {
+record StatusCollector(TierContext context, PeerClient peers, StateSaver saver) {
     static final String PATH = "/tier/node";
 
     /** Only a node can prove this principal, because logins yield the type User. */
@@ -43,19 +44,20 @@ record StatusCollector(TierContext context, PeerClient peers) {
     private static final String NO_STORE =
             "it has no store: set " + TierSettings.SYSTEM_ENABLE + "=true and " + TierSettings.URL;
 
-    /** What one broker tells. {@code deletions} has all its problems with a store that it has found. */
+    /** What one broker tells. {@code deletions} has all its problems with a store that it has found, also {@code lacksState}. */
     record Share(
             @Nullable String store,
             @Nullable String deletions,
             List<TierStatus.PartitionRow> partitions,
-            List<BackupRows.Told> backups) {
+            List<BackupRows.Told> backups,
+            boolean lacksState) {
         /** Versions before 0.4.0 tell of no backup. */
         Share {
             backups = Objects.requireNonNullElse(backups, List.of());
         }
 
         static Share without(String why) {
-            return new Share(why, null, List.of(), List.of());
+            return new Share(why, null, List.of(), List.of(), false);
         }
     }
 
@@ -66,18 +68,20 @@ record StatusCollector(TierContext context, PeerClient peers) {
             return Share.without(NO_STORE);
         }
         WorkStatus status = work.get();
+        Optional<String> unsaved = saver.trouble(Uptime.ms());
         return new Share(
                 status.store().map(Blockage::text).orElse(null),
-                otherProblems(status),
+                otherProblems(status, unsaved),
                 status.partitions().stream()
                         .filter(one -> topic.map(one.id().topic()::equals).orElse(true))
                         .map(one -> row(one, status.store()))
                         .toList(),
-                new BackupRows(context).own(status, topic));
+                new BackupRows(context).own(status, topic),
+                unsaved.isPresent());
     }
 
     /** The text names no topic, because the caller may not be allowed to see it. */
-    private @Nullable String otherProblems(WorkStatus status) {
+    private @Nullable String otherProblems(WorkStatus status, Optional<String> unsaved) {
         Map<TopicIdPartition, String> reads =
                 context.admin().get().map(TierAdmin::failingReads).orElse(Map.of());
         List<String> problems = new ArrayList<>();
@@ -89,6 +93,7 @@ record StatusCollector(TierContext context, PeerClient peers) {
         status.deletions().ifPresent(one -> problems.add("it cannot delete: " + one.text()));
         status.backlog().ifPresent(one -> problems.add(one.text()));
         status.backup().fault().ifPresent(problems::add);
+        unsaved.ifPresent(text -> problems.add("it " + text));
         return problems.isEmpty() ? null : String.join("; ", problems);
     }
 
@@ -187,11 +192,13 @@ record StatusCollector(TierContext context, PeerClient peers) {
         BackupRows backup = new BackupRows(context);
         Map<Integer, List<BackupRows.Told>> ofBackup = new HashMap<>();
         shares.forEach((id, share) -> ofBackup.put(id, share.backups()));
+        boolean savesState = brokers.stream().anyMatch(TierStatus.BrokerRow::foundStore)
+                && shares.values().stream().noneMatch(Share::lacksState);
         return new TierStatus(
                 allowed ? null : TierSwitch.LEVEL_TOO_LOW,
                 brokers,
                 rows,
-                backup.exist(name) ? backup.join(image, name, ofBackup, rows) : null);
+                backup.exist(name) ? backup.join(image, name, ofBackup, rows, savesState) : null);
     }
 
     private record Led(int leader, String topic, int partition) {}

@@ -43,11 +43,11 @@ final class TierEndpoints {
     private final StatusCollector statuses;
     private final Deque<Job> jobs = new ArrayDeque<>();
 
-    TierEndpoints(TierContext context) {
+    TierEndpoints(TierContext context, StateSaver saver) {
         this.context = context;
         peers = new PeerClient(
                 context.node().system(), context.node().peers(), context.node().peerTls());
-        statuses = new StatusCollector(context, peers.retrying());
+        statuses = new StatusCollector(context, peers.retrying(), saver);
     }
 
     List<Endpoint> all() {

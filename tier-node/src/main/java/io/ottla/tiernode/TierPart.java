@@ -47,11 +47,11 @@ public final class TierPart implements Part {
     @Override
     public Running start(PartContext node) {
         TierContext context = new TierContext(node, broker, admin);
+        StateSaver saver = new StateSaver(context);
         Optional<Cancellable> timer = broker.settings()
                 .get()
                 .findString(TierSettings.URL)
                 .map(url -> {
-                    StateSaver saver = new StateSaver(context);
                     Warnings.of(node.system()).add(saver);
                     return node.system()
                             .scheduler()
@@ -60,7 +60,7 @@ public final class TierPart implements Part {
                 });
         LazyRoutes routes = new LazyRoutes(
                 "/tier/",
-                () -> new Endpoints(node.system(), node.observer(), new TierEndpoints(context).all()).route());
+                () -> new Endpoints(node.system(), node.observer(), new TierEndpoints(context, saver).all()).route());
         return new Running(routes, new AlwaysReady(name()), () -> timer.ifPresent(Cancellable::cancel));
     }
 }

@@ -40,7 +40,8 @@ public record TierStatus(
     /**
      * The backup.
      *
-     * @param wholeMs the store has all records from before this wall time; null if a partition was never whole, or its leader does not answer
+     * @param wholeMs the store has all records from before this wall time; null if a partition was never whole, its leader does not answer,
+     *     or the state cannot be saved
      */
     public record Backup(@Nullable Long wholeMs, List<TopicRow> topics) {}
 

@@ -490,6 +490,27 @@ class WholeBackupTest {
     }
 
     @Test
+    void aBackupWhoseStateCannotBeSavedIsNotWhole() throws Exception {
+        try (Site site = Site.of(nodes().brokers(2).set("ottla.tier.state.interval.ms", "200"))) {
+            String cluster = site.admin.describeCluster().clusterId().get();
+            site.create("orders", 1, Map.of());
+            site.tier(0, "flush");
+            Path states = store().resolve(cluster).resolve("state");
+            await().ignoreExceptions().until(() -> {
+                Files.move(states, Files.createTempDirectory(folder, "away").resolve("state"));
+                return Files.exists(Files.createFile(states));
+            });
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(new Operator(site.cluster).tier(2, 0, "status"))
+                            .contains("cannot save offsets", "The backup is not whole."));
+            Files.delete(states);
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(site.tier(0, "status")).contains("The backup is whole up to"));
+        }
+    }
+
+    @Test
     void theLogWinsOverAStoreThatFails() throws Exception {
         String restore;
         try (Site site = Site.of(nodes().set("ottla.backup.interval.ms", "200"))) {
