@@ -8,9 +8,14 @@ import io.ottla.tier.read.Indexes;
 import io.ottla.tier.read.Loader;
 import io.ottla.tier.restore.PartitionCheck;
 import io.ottla.tier.restore.Restorer;
+import io.ottla.tier.saved.SavedStates;
+import io.ottla.tier.saved.StateIndex;
+import io.ottla.tier.saved.StatePart;
 import io.ottla.tier.store.ObjectStore;
 import io.ottla.tier.store.StoreException;
+import io.ottla.tier.work.BackupSettings;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +26,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 
 /**
- * Compares the pointers of tiered and backed-up partitions with their objects.
+ * Compares the pointers of tiered and backed-up partitions with their objects, and reads the backup's state.
  *
  * @param visible whether the caller may see a topic
  * @param records whether to read all records too, and to compare those of the backup with the cluster's
@@ -54,6 +59,9 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
         if (hidden > 0) {
             job.skip("topics", "", "you may not describe " + Job.count(hidden, "tiered topic"));
         }
+        if (topic.isEmpty() && context.backsUp()) {
+            tellOfState(job, new SavedStates(store, keys));
+        }
         if (topic.isEmpty()) {
             for (String folder : new Restorer(store)
                     .unknownFolders(keys, () -> context.image().tiers())) {
@@ -63,6 +71,42 @@ record StoreCheck(TierContext context, Optional<String> topic, Predicate<String>
                         "it belongs to no topic that the cluster knows, and nothing deletes it;"
                                 + " 'ottla tier restore --in-place' shows what it holds, or that a restored topic can take it over");
             }
+        }
+    }
+
+    /** Reads the state that a restore would take. */
+    private void tellOfState(Job job, SavedStates states) throws IOException {
+        String remedy = "; 'ottla tier flush' saves a new one";
+        Optional<StateIndex> index = states.newestOf(
+                context.image().tiers().storeId().orElse(""), damage -> job.fail("state", "", damage + remedy));
+        Optional<StatePart.Backup> backup = states.backup(index);
+        if (backup.isEmpty()) {
+            job.fail("state", "", "the store has none with users and settings yet" + remedy);
+            return;
+        }
+        if (!backup.get()
+                .secrets()
+                .map(StatePart.Sealed::keyId)
+                .orElse("")
+                .equals(context.backup().keyId())) {
+            job.fail(
+                    "state",
+                    "",
+                    "a broker with another " + BackupSettings.KEY + " has saved it. Give all brokers the same"
+                            + remedy);
+        } else {
+            job.add(
+                    JobReport.Outcome.OK,
+                    "state",
+                    "",
+                    "saved at " + Instant.ofEpochMilli(index.orElseThrow().savedMs()));
+        }
+        if (!backup.get().leftOut().isEmpty()) {
+            job.skip(
+                    "secrets",
+                    "",
+                    "without " + BackupSettings.KEY
+                            + ", the backup lacks users, passwords and the topics to be encrypted");
         }
     }
 

@@ -387,6 +387,7 @@ class WholeBackupTest {
                 old.tier(0, "flush --topic " + topic);
             }
             assertThat(old.tier(0, "status")).contains("my-connect-configs lacks key");
+            assertThat(old.tier(0, "check")).contains("the backup lacks users, passwords and");
         }
         assertThat(storeHas(PASSWORD)).isFalse();
         try (Site fresh = Site.of(nodes())) {
@@ -545,6 +546,13 @@ class WholeBackupTest {
             site.tier(0, "flush");
             site.tier(0, "check --records");
             assertThat(site.tier(0, "undelete")).contains("topic orders: copy ", "replaced at");
+
+            for (Path index : files(store(), "index")) {
+                TieredTopic.flipABit(index);
+            }
+            assertThat(site.tier(1, "check")).contains("failed state: ", "wrong checksum", "'ottla tier flush'");
+            site.tier(0, "flush");
+            assertThat(site.tier(0, "check")).contains("ok state: saved at 20");
         }
         try (Site fresh = Site.of(nodes())) {
             assertThat(fresh.tier(0, restore))

@@ -224,6 +224,16 @@ public record SavedStates(ObjectStore store, Keys keys) {
         if (states.keySet().stream().map(Folder::storeId).distinct().count() > 1) {
             notes.accept("several clusters with this id have saved states; the one that has saved most often counts");
         }
+        return newest(states, notes);
+    }
+
+    /** The same among the states of the cluster that has this store id. */
+    public Optional<StateIndex> newestOf(String storeId, Consumer<String> notes) throws IOException {
+        return newest(list(storeId), notes);
+    }
+
+    private Optional<StateIndex> newest(NavigableMap<Folder, List<String>> states, Consumer<String> notes)
+            throws IOException {
         for (Map.Entry<Folder, List<String>> state : states.entrySet()) {
             Optional<StateIndex> index = whole(state.getKey(), state.getValue(), notes);
             if (index.isPresent()) {
