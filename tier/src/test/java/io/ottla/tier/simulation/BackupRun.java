@@ -55,6 +55,7 @@ final class BackupRun {
 
     private final Map<Long, Integer> sequences = new HashMap<>();
     private long firstProducer;
+    private Optional<Node> keptDown = Optional.empty();
     private Optional<Uuid> deleted = Optional.empty();
     private Optional<TierPointer> loading = Optional.empty();
     private Optional<Copy> copy = Optional.empty();
@@ -80,6 +81,9 @@ final class BackupRun {
         world.run(FAULTS_MS);
         world.faulty = false;
         await("the backup", this::isWhole);
+        if (mayLose) {
+            replaceCopiedRecords();
+        }
         cluster.store.stalledUntilMs = Long.MAX_VALUE;
         cluster.elect(false);
         await("an election without the store", this::isReplicated);
@@ -119,10 +123,41 @@ final class BackupRun {
         return world.seen;
     }
 
+    /** A replica that lacks copied records is elected, and its log grows past the copy's end before its worker looks. */
+    private void replaceCopiedRecords() {
+        Node behind = cluster.nodes.stream()
+                .filter(node -> node.id != journal.partition().leader())
+                .findFirst()
+                .orElseThrow();
+        keptDown = Optional.of(behind);
+        behind.crash(cluster, Node.Loss.NOTHING);
+        await("a leader", () -> cluster.leader().isPresent());
+        produce(cluster.leader().orElseThrow());
+        await(
+                "the copy without a follower",
+                () -> cluster.leader()
+                        .filter(leader -> pointer().next() == leader.log().logEndOffset())
+                        .isPresent());
+
+        keptDown = Optional.empty();
+        behind.start(cluster);
+        behind.process().orElseThrow().starvedUntilMs = world.nowMs() + 5_000;
+        journal.change(behind.id, true, List.of(behind.id));
+        await(
+                "an unclean election",
+                () -> cluster.leader()
+                        .filter(leader -> leader.process.node == behind)
+                        .isPresent());
+        for (int count = 0; count < 8; count++) {
+            produce(cluster.leader().orElseThrow());
+        }
+        await("the backup after an unclean election", this::isWhole);
+    }
+
     private void step() {
         for (Node node : cluster.nodes) {
             node.disk.setTime(world.wallMs());
-            if (world.chance(0.1)) {
+            if (world.chance(0.1) && !keptDown.equals(Optional.of(node))) {
                 node.start(cluster);
             }
         }

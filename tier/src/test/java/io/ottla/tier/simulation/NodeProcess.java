@@ -55,6 +55,9 @@ final class NodeProcess implements WorkerHost {
     /** Until then its disk counts as full. */
     long fullUntilMs;
 
+    /** Until then its worker gets no turn. */
+    long starvedUntilMs;
+
     private final World world;
     private final Journal journal;
 
@@ -98,7 +101,7 @@ final class NodeProcess implements WorkerHost {
 
     private void tick() {
         reads.tend();
-        after(worker.tick(), this::tick);
+        after(world.nowMs() < starvedUntilMs ? 100 : worker.tick(), this::tick);
     }
 
     private void catchUp() {
