@@ -66,6 +66,12 @@ public final class PartitionFolder {
         return strayName(partition, since, CUT);
     }
 
+    /** The name of a cut tail for this log with a {@link #straySince time}. It has the same time and length. */
+    public static String asCutTail(String strayName) {
+        int random = strayName.lastIndexOf('.') + 1;
+        return strayName.substring(0, random) + CUT + strayName.substring(random + CUT.length());
+    }
+
     public static boolean isCutTail(String name) {
         return straySince(name).isPresent() && name.startsWith(CUT, name.lastIndexOf('.') + 1);
     }

@@ -17,7 +17,6 @@ import io.ottla.storage.directory.FoundFuture;
 import io.ottla.storage.directory.FoundLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.SecondLogs;
-import io.ottla.storage.directory.StrayLogs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -309,10 +308,12 @@ public final class Disks implements AutoCloseable {
             for (FoundLog found : disk.directory().found()) {
                 if (!isClaimed(found.topicId(), found.partition().partition(), image, nodeId)) {
                     forget(new TopicIdPartition(found.topicId(), found.partition()));
-                    StrayLogs strays = disk.directory().strays();
-                    disk.tryTo(
-                            wentBack ? () -> strays.setAsideAsCut(found, nowMs) : () -> strays.setAside(found, nowMs));
+                    disk.tryTo(() -> disk.directory().strays().setAside(found, nowMs));
                 }
+            }
+            // An earlier incarnation may have set logs aside before its voter learned that the metadata went back.
+            if (wentBack) {
+                disk.tryTo(() -> disk.directory().strays().markAsCutSince(yesterday));
             }
         }
     }

@@ -46,13 +46,31 @@ public final class StrayLogs {
                 PartitionFolder.strayName(unclaimed.partition(), Instant.ofEpochMilli(nowMs)));
     }
 
-    /** The same for a log that the metadata has forgotten. It counts among the {@link #cutTails}, so the node warns of it. */
-    public void setAsideAsCut(FoundLog forgotten, long nowMs) {
-        String name = PartitionFolder.cutTailName(forgotten.partition(), Instant.ofEpochMilli(nowMs));
-        directory.takeOut(forgotten);
-        rename(forgotten.partition(), forgotten.path(), name);
-        context.cutTails().add(context.root().resolve(name));
-        forgetRemovedTails();
+    /**
+     * Counts the logs that were set aside since this time among the {@link #cutTails}, so that the node warns of them. The metadata has
+     * gone back, and may have forgotten their topics.
+     */
+    public void markAsCutSince(Instant time) {
+        try {
+            for (DirectoryEntry entry : context.disk().list(context.root())) {
+                String name = entry.name();
+                if (!PartitionFolder.isCutTail(name)
+                        && PartitionFolder.straySince(name)
+                                .filter(time::isBefore)
+                                .isPresent()) {
+                    Path marked = context.root().resolve(PartitionFolder.asCutTail(name));
+                    context.disk().rename(context.root().resolve(name), marked);
+                    context.disk().syncDirectory(context.root());
+                    context.cutTails().add(marked);
+                    LOG.warn(
+                            "{}: the metadata has gone back, and may have forgotten this log. It is now {}",
+                            name,
+                            marked);
+                }
+            }
+        } catch (IOException failure) {
+            throw new StorageException(context.root() + ": unclaimed logs cannot be renamed", failure);
+        }
     }
 
     /** Turns an unfinished copy into a stray log, because its source is not on this node. */

@@ -16,6 +16,7 @@ import io.ottla.storage.append.AppendContext;
 import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,25 @@ class StrayLogsTest {
         directory.strays().deleteOlderThan(NOW + 1_000);
 
         assertThat(strays()).isEmpty();
+    }
+
+    @Test
+    void aLogOfAnEarlierStartBecomesACutTailAndKeepsItsTime() {
+        LogDirectory directory = directoryWithALog("a");
+        directory.strays().setAside(directory.found().get(0), NOW);
+        directory.close();
+        directory = Fixture.directory(disk);
+
+        directory.strays().markAsCutSince(Instant.ofEpochMilli(NOW + 1_000));
+        assertThat(directory.strays().cutTails()).isEmpty();
+        directory.strays().markAsCutSince(Instant.ofEpochMilli(NOW - 1_000));
+        List<Path> marked = directory.strays().cutTails();
+        directory.strays().markAsCutSince(Instant.ofEpochMilli(NOW - 1_000));
+        directory.close();
+
+        assertThat(marked).isEqualTo(strays());
+        assertThat(marked).singleElement().asString().matches("/logs/orders-0\\.20231114T221320Z\\.cut_\\w+-stray");
+        assertThat(Fixture.directory(disk).strays().cutTails()).isEqualTo(marked);
     }
 
     @Test
