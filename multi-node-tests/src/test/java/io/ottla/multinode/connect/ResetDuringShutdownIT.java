@@ -44,7 +44,10 @@ class ResetDuringShutdownIT {
             api(nodes.get(0)).awaitHealthy("slow");
             source.feed(1);
             await().until(source::hasAcceptedAll);
+            // The task deletes the first file when it blocks. Before that, it would stop at once.
+            source.set("fault-poll-block");
             source.set("always-poll-block");
+            await().until(() -> !source.has("fault-poll-block"));
             String runner = api(nodes.get(0)).task("slow").path("worker_id").asText();
             int index = runner.equals(api(nodes.get(0)).id()) ? 0 : 1;
             OttlaProcess leaving = nodes.get(index);
