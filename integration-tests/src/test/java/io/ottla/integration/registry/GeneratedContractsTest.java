@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** For generated schemas, a broker accepts all that the serializers write. Of damaged copies it accepts only what the deserializers read. */
 @Tag("nodes")
 @Tag("part:http")
-@OttlaTest
+@OttlaTest(shared = true)
 class GeneratedContractsTest {
     private static final int SEEDS = Integer.getInteger("ottla.seeds", 12);
     private static final int VALID = 20;
