@@ -3,15 +3,22 @@ package io.ottla.multinode.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.multinode.harness.FaultyDisk;
+import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeView;
 import io.ottla.multinode.harness.OttlaProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 
 /** A node's disk hangs, fails, fills up or is slow, while the node runs on (safety rules M11, R7). */
@@ -43,11 +50,14 @@ final class DiskActs {
     /** All of {@code DATA} hangs: the log directories, the journal and the node's own log. */
     static Fault hangData(Scene scene, int victim) {
         DiskActs act = new DiskActs(scene, victim);
+        boolean allAreBusy = act.makeAllLogDirsBusy();
         act.fail(act.node.data(), FaultyDisk.Fault.WRITES_HANG, FaultyDisk.Fault.READS_HANG);
         return new Fault(
                 () -> {
                     act.awaitGivesWay(act.node.data(), STALLED);
-                    scene.awaitUnready(victim);
+                    if (allAreBusy) {
+                        scene.awaitUnready(victim);
+                    }
                 },
                 act.disk::repair);
     }
@@ -196,6 +206,32 @@ final class DiskActs {
                 .flatMap(node::folderOf)
                 .orElseThrow()
                 .getParent();
+    }
+
+    /** A node cannot know that an idle log directory hangs. Returns whether each has a partition that the clients write to. */
+    private boolean makeAllLogDirsBusy() {
+        List<TopicPartition> busy = scene.partitionsOn(victim);
+        List<Path> logDirs = node.logDirs();
+        BooleanSupplier allAreBusy = () -> logDirs.stream()
+                .allMatch(logDir ->
+                        busy.stream().anyMatch(partition -> Files.isDirectory(logDir.resolve(partition.toString()))));
+        if (!allAreBusy.getAsBoolean() && scene.hasOneAct() && busy.size() >= logDirs.size()) {
+            Map<TopicPartitionReplica, String> moves = new HashMap<>();
+            for (int index = 0; index < logDirs.size(); index++) {
+                moves.put(
+                        new TopicPartitionReplica(scene.topic(), busy.get(index).partition(), victim),
+                        logDirs.get(index).toString());
+            }
+            scene.note("spread " + busy + " over the log directories of " + victim);
+            try (Admin admin = JavaClients.admin(scene.cluster().bootstrap())) {
+                JavaClients.get(admin.alterReplicaLogDirs(moves).all());
+            }
+            scene.watch()
+                    .await(
+                            "the replicas have moved",
+                            () -> assertThat(allAreBusy.getAsBoolean()).isTrue());
+        }
+        return allAreBusy.getAsBoolean();
     }
 
     private long timesFull() {
