@@ -54,7 +54,7 @@ final class HabitActs {
             } else {
                 log.assertReadableAfter(() -> {
                     scene.awaitWarning(List.of(victim), "offline_replica");
-                    assertThat(scene.node(victim).readiness().body()).contains("permission denied");
+                    scene.awaitAdvice(victim, "permission denied");
                     disk.repair();
                 });
             }
@@ -111,10 +111,7 @@ final class HabitActs {
         log.holders().forEach(holder -> Folders.delete(log.sealedSegment(holder, 0)));
         scene.start(log.holders());
         String command = "ottla topic delete-records " + log.topic() + ":0 --before-offset " + start;
-        scene.watch()
-                .await(
-                        "the advice",
-                        () -> assertThat(scene.node(victim).readiness().body()).contains(command));
+        scene.awaitAdvice(victim, command);
         scene.note(command);
         log.deleteBefore(start);
         log.assertWholeAndDelete();

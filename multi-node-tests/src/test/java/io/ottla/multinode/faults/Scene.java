@@ -231,6 +231,18 @@ record Scene(
                         .containsPattern("\\b(" + kinds + "):"));
     }
 
+    /** Waits until a warning of the node has this text. A secured node's health gives only counts, so its log is read instead. */
+    void awaitAdvice(int number, String text) {
+        OttlaProcess node = node(number);
+        watch.await(
+                "the advice",
+                () -> assertThat(
+                                stage().isSecured()
+                                        ? node.log()
+                                        : node.readiness().body())
+                        .contains(text));
+    }
+
     /** No leadership moves again and again during these steps. */
     void assertLeadersSettle(Runnable steps) {
         NodeView before = cluster().seenBy(controller);

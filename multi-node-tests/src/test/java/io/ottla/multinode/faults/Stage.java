@@ -134,6 +134,10 @@ final class Stage implements AutoCloseable {
         secured.ifPresent(own -> own.admitClients(cluster()));
     }
 
+    boolean isSecured() {
+        return secured.isPresent();
+    }
+
     /** Kills all nodes, and starts so many empty ones at their sites. The super user then runs the restore on those. */
     void loseCluster(int count, Runnable restore) {
         ClusterOfProcesses lost = cluster();
