@@ -59,12 +59,18 @@ final class AvroCheck {
     }
 
     private void items(Schema type, boolean named, int depth) throws IOException {
-        for (long left = in.blockCount(); left != 0; left = in.itemsAfter(left)) {
-            require(left > 0, "a block has an impossible count");
-            if (named) {
-                string();
+        for (long count = in.decoder.readLong(); count != 0; count = in.decoder.readLong()) {
+            require(count != Long.MIN_VALUE, "a block has an impossible count");
+            // A negative count is followed by the block's size. A reader that lacks the field skips that many bytes.
+            long size = count < 0 ? in.decoder.readLong() : 0;
+            int before = in.bytesLeft();
+            for (long left = Math.abs(count); left > 0; left--) {
+                if (named) {
+                    string();
+                }
+                value(type, depth);
             }
-            value(type, depth);
+            require(count > 0 || size == before - in.bytesLeft(), "a block does not have the size that it states");
         }
     }
 

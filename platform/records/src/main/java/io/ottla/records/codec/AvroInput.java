@@ -28,6 +28,10 @@ final class AvroInput {
         open.removeLast();
     }
 
+    int bytesLeft() throws IOException {
+        return decoder.inputStream().available();
+    }
+
     /** A negative count is followed by the block's size. */
     long blockCount() throws IOException {
         long count = decoder.readLong();
