@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("part:http")
 @OttlaTest(shared = true)
 class GeneratedContractsTest {
-    private static final int SEEDS = Integer.getInteger("ottla.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("ottla.seeds", Boolean.getBoolean("ottla.long") ? 400 : 12);
     private static final int VALID = 20;
     private static final int DAMAGED = 300;
     private static final int DEPTH = 3;

@@ -8,6 +8,7 @@ import com.networknt.schema.SchemaException;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
+import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.keyword.RefValidator;
 import com.networknt.schema.regex.RegularExpression;
@@ -44,6 +45,8 @@ final class BoundedCheck extends ExecutionContext {
             Schema schema = SchemaRegistry.withDefaultDialect(
                             SpecificationVersion.DRAFT_7,
                             builder -> builder.schemaRegistryConfig(CONFIG)
+                                    .dialectRegistry((id, registry) -> BoundedKeywords.within(
+                                            DefaultDialectRegistry.getInstance().getDialect(id, registry)))
                                     .schemaLoader(loader ->
                                             loader.allow(address -> JsonSchema.requireBuiltIn(address.toString()))))
                     .getSchema(linked);
@@ -97,7 +100,12 @@ final class BoundedCheck extends ExecutionContext {
     private static RegularExpression pattern(String regex) {
         CountedPattern pattern = new CountedPattern(
                 RegularExpressions.replaceLongformCharacterProperties(RegularExpressions.replaceDollarAnchors(regex)));
-        return text -> pattern.isIn(text, Objects.requireNonNull(STEPS.get(), "a pattern is matched within a check"));
+        return text -> pattern.isIn(text, steps());
+    }
+
+    /** The steps of the check that this thread runs. */
+    static Steps steps() {
+        return Objects.requireNonNull(STEPS.get(), "this thread runs no check");
     }
 
     @Override

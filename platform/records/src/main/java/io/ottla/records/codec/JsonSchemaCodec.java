@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 /** JSON in UTF-8, checked by its schema when it is written. */
 final class JsonSchemaCodec {
     private final Schema schema;
-    private final boolean divides;
     private final Set<String> declared = new HashSet<>();
 
     /**
@@ -26,7 +25,6 @@ final class JsonSchemaCodec {
         JsonNode linked =
                 new JsonSchemaLanguage().parse(text, references, false).linked();
         this.schema = BoundedCheck.compile(linked);
-        this.divides = linked.findValue("multipleOf") != null;
         noteDeclared(linked);
     }
 
@@ -38,7 +36,6 @@ final class JsonSchemaCodec {
 
     /** As {@link PlainCodec#misfit}. The names of members may be data too, so those that the schema lacks are shown as {@code *}. */
     Optional<String> misfit(JsonNode data, Steps steps) {
-        requirePlainNumbers(data);
         List<Error> errors;
         try {
             errors = BoundedCheck.errors(schema, data, steps);
@@ -70,7 +67,6 @@ final class JsonSchemaCodec {
         byte[] bytes = JsonData.bytes(data);
         List<Error> errors;
         try {
-            requirePlainNumbers(data);
             errors = BoundedCheck.errors(schema, data, bytes.length);
         } catch (RuntimeException e) {
             throw new UnfitData("The data cannot be checked by its JSON schema: " + e.getMessage());
@@ -80,17 +76,5 @@ final class JsonSchemaCodec {
                     + errors.stream().map(Error::toString).collect(Collectors.joining("; ")));
         }
         return bytes;
-    }
-
-    /** {@code multipleOf} divides exactly, which takes hours for a number such as 1e999999999. */
-    private void requirePlainNumbers(JsonNode data) {
-        if (!divides) {
-            return;
-        }
-        if (data.isBigDecimal() && Math.abs((long) data.decimalValue().scale()) > Decimals.MAX_DIGITS) {
-            throw new UnfitData(
-                    "a number has an exponent beyond " + Decimals.MAX_DIGITS + ", and the schema has multipleOf");
-        }
-        data.forEach(this::requirePlainNumbers);
     }
 }

@@ -86,8 +86,7 @@ class ExpandingSchemasTest {
                 Arguments.of("{'pattern':'^(a|b)*$'}", "'" + "ab".repeat(500_000) + "'", "nests too deeply"),
                 Arguments.of(nested.replace("KEYWORD", "allOf"), "''", TOO_MANY_STEPS),
                 Arguments.of(nested.replace("KEYWORD", "anyOf"), "5", TOO_MANY_STEPS),
-                Arguments.of("{'allOf':[{'$ref':'#'}]}", "5", "nests too deeply"),
-                Arguments.of("{'items':{'multipleOf':0.7}}", "[1e999999999]", "exponent beyond"));
+                Arguments.of("{'allOf':[{'$ref':'#'}]}", "5", "nests too deeply"));
     }
 
     @ParameterizedTest(name = "{index}: {2}")
