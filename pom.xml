@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.ottla</groupId>
   <artifactId>ottla</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Ottla</name>
   <description>Kafka's whole platform as an actor system: broker, streams, connect, schema registry, mirror and REST proxy in one jar.</description>

@@ -20,7 +20,7 @@ public enum Feature {
      * every level up to its own. The operator raises it when the last node is upgraded, and from then on there is no way back.
      * {@link Capability} lists what each level allows.
      */
-    OTTLA_VERSION("ottla.version", 1, 5),
+    OTTLA_VERSION("ottla.version", 1, 6),
     /** Share groups (KIP-932), and from 2 on their dead-letter queues (KIP-1191). */
     SHARE_VERSION("share.version", 0, 2),
     /** Streams groups (KIP-1071). */

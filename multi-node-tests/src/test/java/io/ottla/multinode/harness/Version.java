@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** The build of Ottla that a node runs. */
 public enum Version {
-    TODAY("today", 5),
+    TODAY("today", 6),
     FIRST_RELEASE("7cf9837", 1),
     SECOND_RELEASE("0.1.0", 2),
     THIRD_RELEASE("0.2.0", 3),

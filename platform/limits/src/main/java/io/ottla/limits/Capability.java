@@ -65,7 +65,16 @@ public enum Capability {
     /** A share partition sends its coordinator only what has changed, and stores which records were only released. */
     SHARE_STATE_CHANGES(5),
     /** The backup: copies of topics, kept tombstones, loads onto the disks, and saved users, settings and links. */
-    BACKUP(5);
+    BACKUP(5),
+
+    /** Topics have three replicas by default, and two of them must be in sync. Older versions would count one as enough. */
+    REPLICATED_DEFAULTS(6),
+    /** A replica that forced each record stays eligible through a crash. Older versions do not say what they have forced. */
+    DURABLE_ELIGIBILITY(6),
+    /** A log keeps when its records arrived, and tells its followers and the store. Older versions would not read that. */
+    ARRIVAL_TIMES(6),
+    /** Each share group has dead letters unless it is told otherwise. Older versions would not guard them. */
+    DEFAULT_DEAD_LETTERS(6);
 
     private final int level;
 
