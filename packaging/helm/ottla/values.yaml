@@ -15,9 +15,6 @@ replicas: 3
 # Broker settings (docs/settings.md). The chart sets default.replication.factor=3, and from three nodes on min.insync.replicas=2.
 settings: {}
 
-# Acknowledges a record only when the disks have it, so that no power failure takes it (docs/durability.md).
-durable: false
-
 # Keeps the whole cluster in a store (docs/backup.md). The other ottla.tier and ottla.backup settings go into "settings".
 backup:
   # Such as s3://bucket/prefix. Empty: no backup.

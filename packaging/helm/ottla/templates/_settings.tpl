@@ -36,12 +36,6 @@
   "min.insync.replicas" (ternary "2" "1" (ge (min $factor .Values.replicas) 3))
   "ottla.shutdown.drain.ms" "5000"
   "ottla.http.hosts" (list $name $inNamespace (print $inNamespace ".svc") (print $inNamespace ".svc." .Values.clusterDomain) | join ",") }}
-{{- if .Values.durable }}
-  {{- if ne (get $given "log.flush.interval.messages" | default "1") "1" }}
-    {{- fail "durable sets log.flush.interval.messages=1, and settings has another value; remove one of them" }}
-  {{- end }}
-  {{- $_ := set $defaults "log.flush.interval.messages" "1" }}
-{{- end }}
 {{- mergeOverwrite $defaults $given | toJson }}
 {{- end }}
 

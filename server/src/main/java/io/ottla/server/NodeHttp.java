@@ -24,6 +24,7 @@ import io.ottla.server.contract.NodeContracts;
 import io.ottla.server.health.BrokerHealth;
 import io.ottla.server.health.LoginsCheck;
 import io.ottla.server.health.OwnNameCheck;
+import io.ottla.server.health.StopCheck;
 import io.ottla.server.health.WarningsCheck;
 import io.ottla.server.http.HttpFronts;
 import io.ottla.server.lifecycle.NodeResources;
@@ -167,8 +168,9 @@ final class NodeHttp {
         NodeTroubles troubles = parts.shared(NodeTroubles.class, NodeTroubles::new);
         troubles.add("certificates", warnings::troubles);
         troubles.add("parts", () -> unready(checks));
+        StopCheck stoppable = new StopCheck(broker, Warnings.of(system), guarded);
         HttpFronts fronts = new HttpFronts(
-                system, HttpFronts.sources(system, broker, stats, checks, routes, parts::metrics), access.front());
+                system, HttpFronts.sources(system, stats, checks, stoppable, routes, parts::metrics), access.front());
         parts.export(fronts.metric());
         parts.export(new BalanceMetrics(BalanceBoard.of(system)));
         parts.export(new LimitCounters(metrics, logins, fronts.memory()));

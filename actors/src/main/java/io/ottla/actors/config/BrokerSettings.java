@@ -2,6 +2,7 @@ package io.ottla.actors.config;
 
 import io.ottla.actors.config.catalogue.Catalogue;
 import io.ottla.actors.config.catalogue.Effect;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -294,6 +295,20 @@ public final class BrokerSettings {
     /** Limits of connections for single addresses. */
     public Map<String, Integer> maxConnectionsByAddress() {
         return AddressLimits.read(values.getString("max.connections.per.ip.overrides"));
+    }
+
+    /** {@code default.replication.factor}, or {@link ReplicaDefaults#UNSET}. */
+    public int replicationFactor() {
+        return orUnset("default.replication.factor");
+    }
+
+    /** {@code min.insync.replicas}, or {@link ReplicaDefaults#UNSET}. */
+    public int minInSyncReplicas() {
+        return orUnset("min.insync.replicas");
+    }
+
+    private int orUnset(String name) {
+        return isSet(name) ? getInt(name) : ReplicaDefaults.UNSET;
     }
 
     /** Age at which records may be deleted; negative for never. */

@@ -2,6 +2,8 @@ package io.ottla.actors.config;
 
 import io.ottla.actors.config.catalogue.Catalogue;
 import io.ottla.actors.config.catalogue.Setting;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import java.util.EnumSet;
@@ -14,6 +16,8 @@ import org.apache.kafka.common.record.TimestampType;
 
 /** The settings of a topic: its overrides, with the broker's settings as defaults. */
 public final class TopicSettings {
+    private static final String MIN_IN_SYNC = "min.insync.replicas";
+
     private TopicSettings() {}
 
     /**
@@ -76,9 +80,11 @@ public final class TopicSettings {
                 .build();
     }
 
-    /** How many replicas must have a record before it counts as written with acks=all. */
-    public static int minInSyncReplicas(Map<String, String> overrides, BrokerSettings broker) {
-        return values(overrides, broker).getInt("min.insync.replicas");
+    /** A topic's {@code min.insync.replicas}, for {@link ReplicaDefaults#minInSync}. */
+    public static int minInSyncReplicas(Map<String, String> overrides, BrokerSettings broker, MetadataImage image) {
+        return overrides.containsKey(MIN_IN_SYNC)
+                ? values(overrides, broker).getInt(MIN_IN_SYNC)
+                : ReplicaDefaults.atLevel(broker.minInSyncReplicas(), image);
     }
 
     /** Whether a replica that misses records may become leader when no other is left. */

@@ -298,8 +298,21 @@ public final class Controller {
      * @param lost those that it had and has not found
      * @param returned those that it has found although the last process lacked them
      * @param brokerEpoch that of the last process that has run on these folders; 0 if it is not known
+     * @param forced which logs a crash cannot have shortened; empty if none is known
      */
-    public record LogChanges(List<LogsOfTopic> lost, List<LogsOfTopic> returned, long brokerEpoch) {}
+    public record LogChanges(
+            List<LogsOfTopic> lost,
+            List<LogsOfTopic> returned,
+            long brokerEpoch,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<ForcedLogs> forced) {
+        /** The changes of a broker that knows of no forced log. */
+        public LogChanges(List<LogsOfTopic> lost, List<LogsOfTopic> returned, long brokerEpoch) {
+            this(lost, returned, brokerEpoch, Optional.empty());
+        }
+    }
+
+    /** The process {@code incarnation} has forced each record before it counted for it, except in these topics (safety rule M13). */
+    public record ForcedLogs(UUID incarnation, List<Uuid> except) {}
 
     /** The partitions of a topic whose logs a broker has found in one of its log directories. */
     public record LogsOfTopic(Uuid directoryId, Uuid topicId, List<Integer> partitions) {}

@@ -130,6 +130,7 @@ public sealed interface MetadataEvent {
      *     only written at that level, too
      * @param mover who began its reassignment; it ends with that. Only written at level 3
      * @param pinned whether an operator has placed it; only written at level 3
+     * @param crashed the members of the ELR that have crashed with a forced log; only written at level 6
      */
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     record PartitionChange(
@@ -146,7 +147,8 @@ public sealed interface MetadataEvent {
             Optional<List<Integer>> emptied,
             Optional<Integer> copies,
             Optional<Mover> mover,
-            Optional<Boolean> pinned) {
+            Optional<Boolean> pinned,
+            Optional<List<Integer>> crashed) {
         /** A change of leader and ISR alone. */
         public PartitionChange(Uuid topicId, int partition, int leader, boolean newLeaderEpoch, List<Integer> isr) {
             this(
@@ -155,6 +157,7 @@ public sealed interface MetadataEvent {
                     leader,
                     newLeaderEpoch,
                     isr,
+                    Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),
                     Optional.empty(),

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param pinned whether an operator placed it, so that the balancer leaves it alone (safety rule B4)
  * @param departed the replicas that have left the ISR, the last to leave first (safety rule M13). Replay derives it, so an image of an
  *     older version lacks it
- * @param uncleanEpoch the last leader epoch whose leader came from outside the ISR and the ELR; 0 for none. Replay derives it too
+ * @param uncleanEpoch the last leader epoch whose leader came from outside the ISR and the trusted ELR; 0 for none. Replay derives it too
+ * @param crashed the members of the ELR that have crashed with a forced log. They lead only after a comparison of the logs (safety rule M13)
  */
 public record PartitionImage(
         int partition,
@@ -46,7 +47,8 @@ public record PartitionImage(
         @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Mover> mover,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pinned,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> departed,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int uncleanEpoch) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int uncleanEpoch,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> crashed) {
     /** The leader of a partition that has none. */
     public static final int NO_LEADER = -1;
 
@@ -59,6 +61,7 @@ public record PartitionImage(
         // Images of the first version lack it.
         emptied = List.copyOf(Objects.requireNonNullElse(emptied, List.of()));
         departed = List.copyOf(Objects.requireNonNullElse(departed, List.of()));
+        crashed = List.copyOf(Objects.requireNonNullElse(crashed, List.of()));
     }
 
     /** A partition of which no copy was lost, and that has as many as its topic. */
@@ -89,7 +92,8 @@ public record PartitionImage(
                 Optional.empty(),
                 false,
                 List.of(),
-                0);
+                0,
+                List.of());
     }
 
     /** A partition as it is born: all replicas in sync, the first one leading in epoch 0. */
@@ -101,6 +105,11 @@ public record PartitionImage(
     /** Whether somebody leads. */
     public boolean hasLeader() {
         return leader != NO_LEADER;
+    }
+
+    /** The members of the ELR that have not crashed. Each may lead at once. */
+    public List<Integer> trustedElr() {
+        return elr.stream().filter(id -> !crashed.contains(id)).toList();
     }
 
     /** Whether this broker's copy is lost or damaged and counts for nothing, while another leads. It may then be cut and copied again. */
@@ -119,18 +128,12 @@ public record PartitionImage(
     }
 
     /**
-     * How many replicas must be in sync for acks=all, the leader included: what is configured, but at most the assigned
-     * replicas, not counting those still being added (safety rule C7).
+     * How many replicas must be in sync for acks=all, the leader included (safety rule C7).
      *
-     * @param configured the topic's min.insync.replicas
+     * @param configured the topic's min.insync.replicas, or {@link ReplicaDefaults#UNSET}
      */
     public int minInSync(int configured) {
-        return minInSync(configured, replicas.size() - addingReplicas.size());
-    }
-
-    /** {@link #minInSync(int)} of a partition with so many replicas, those being added not counted. */
-    public static int minInSync(int configured, int assigned) {
-        return Math.max(1, Math.min(configured, assigned));
+        return ReplicaDefaults.minInSync(configured, replicas.size() - addingReplicas.size());
     }
 
     /** This partition after a change: what the change does not name stays. */
@@ -155,7 +158,8 @@ public record PartitionImage(
                         : change.mover().or(() -> mover),
                 change.pinned().orElse(pinned),
                 departedAfter(change),
-                electsUncleanly(change) ? leaderEpoch + 1 : uncleanEpoch);
+                electsUncleanly(change) ? leaderEpoch + 1 : uncleanEpoch,
+                change.crashed().orElse(crashed));
     }
 
     /** Such a leader is alone in the ISR. The new replica of a move may join the ISR and take the lead in one change. */
@@ -163,7 +167,7 @@ public record PartitionImage(
         int next = change.leader();
         return next != NO_LEADER
                 && !isr.contains(next)
-                && !elr.contains(next)
+                && !trustedElr().contains(next)
                 && change.isr().size() == 1;
     }
 
@@ -193,6 +197,7 @@ public record PartitionImage(
                 mover,
                 pinned,
                 departed,
-                uncleanEpoch);
+                uncleanEpoch,
+                crashed);
     }
 }

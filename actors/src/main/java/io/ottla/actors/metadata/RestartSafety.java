@@ -36,6 +36,20 @@ public final class RestartSafety {
                         && awaitsReplica(image, partition));
     }
 
+    /** The sorted names of the topics of which only this broker has some partition, although the cluster has other brokers. */
+    public static List<String> onlyOn(MetadataImage image, int broker) {
+        List<Integer> alone = List.of(broker);
+        return matching(
+                        image,
+                        (topic, partition) -> image.brokers().size() > 1
+                                && partition.replicas().equals(alone))
+                .stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
     private static boolean awaitsReplica(MetadataImage image, PartitionImage partition) {
         return partition.replicas().stream()
                 .filter(replica -> !partition.isr().contains(replica))

@@ -38,6 +38,14 @@ public record TopicImage(
         return partition.copies() > 0 ? partition.copies() : replicationFactor;
     }
 
+    /** The most replicas that one of its partitions has, without those that are being added. */
+    public int mostReplicas() {
+        return partitions.stream()
+                .mapToInt(one -> one.replicas().size() - one.addingReplicas().size())
+                .max()
+                .orElse(0);
+    }
+
     /** The state of its mirror; WRITABLE for an ordinary topic. */
     public MirrorImage.State mirrorState() {
         return mirror.map(MirrorImage::state).orElse(MirrorImage.State.WRITABLE);

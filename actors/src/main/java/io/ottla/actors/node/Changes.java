@@ -25,7 +25,8 @@ record Changes(List<Uuid> deleted, Set<Uuid> touched, Set<String> configured, bo
         List<Uuid> deleted = new ArrayList<>();
         Set<Uuid> touched = new HashSet<>();
         Set<String> configured = new HashSet<>();
-        boolean configuresAll = concernBrokerSettings(events);
+        boolean configuresAll = concernBrokerSettings(events)
+                || events.stream().anyMatch(MetadataEvent.ClusterLevelRaised.class::isInstance);
         for (MetadataEvent event : events) {
             if (event instanceof MetadataEvent.TopicCreated created) {
                 touched.add(created.id());

@@ -93,9 +93,14 @@ final class ClusterWarnings implements WarningSource {
         List<Integer> missing = partition.replicas().stream()
                 .filter(id -> image.liveBroker(id).isEmpty())
                 .toList();
+        if (partition.crashed().stream().anyMatch(id -> !missing.contains(id))) {
+            return "its replicas have crashed. The election waits a moment for "
+                    + (missing.isEmpty() ? "the logs to open" : "the nodes " + missing)
+                    + ", and then takes a log that has all committed records. If this lasts, no log that is here has them";
+        }
         int last = partition.lastKnownLeader();
         boolean compares = partition.replicas().size() > 1
-                && partition.elr().isEmpty()
+                && partition.trustedElr().isEmpty()
                 && image.liveBroker(last).isPresent()
                 && !partition.emptied().contains(last);
         return compares

@@ -83,10 +83,9 @@ final class ControllerOfNode {
     private static ControllerDecisions decisions(BrokerSettings settings, Membership membership, MetadataRoom room) {
         ControllerDefaults defaults = new ControllerDefaults(
                 settings.getInt("num.partitions"),
-                settings.getInt("default.replication.factor"),
+                settings.replicationFactor(),
                 ControllerDefaults.MAX_PARTITIONS_PER_REQUEST,
-                new PartitionRules(
-                        settings.getInt("min.insync.replicas"), settings.getBoolean("unclean.leader.election.enable")),
+                new PartitionRules(settings.minInSyncReplicas(), settings.getBoolean("unclean.leader.election.enable")),
                 new UpkeepSettings(
                         settings.getBoolean("auto.leader.rebalance.enable"),
                         TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),

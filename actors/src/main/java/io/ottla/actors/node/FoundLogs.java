@@ -67,7 +67,8 @@ final class FoundLogs {
                     .map(listed -> new LogChanges(
                             listed,
                             list(returned).orElse(List.of()),
-                            disks.held().brokerEpoch()));
+                            disks.held().brokerEpoch(),
+                            disks.held().unforced().atStart()));
         });
     }
 

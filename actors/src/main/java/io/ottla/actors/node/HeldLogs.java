@@ -51,6 +51,8 @@ public final class HeldLogs implements AutoCloseable {
     private final ExecutorService writer = DiskOfNode.pool(
             "ottla-held-logs", 1, (thread, failure) -> log.error("cannot list the node's logs", failure));
 
+    private final UnforcedTopicsFile unforced;
+
     /** Empty while nothing is known. */
     private Optional<Map<TopicIdPartition, State>> held = Optional.empty();
 
@@ -69,6 +71,12 @@ public final class HeldLogs implements AutoCloseable {
 
     private HeldLogs(Optional<Path> file) {
         this.file = file;
+        this.unforced = new UnforcedTopicsFile(file.map(Path::getParent), writer);
+    }
+
+    /** The list of topics that are not forced, which shares this list's folder and thread. */
+    UnforcedTopicsFile unforced() {
+        return unforced;
     }
 
     /** For a node that keeps no file. */

@@ -52,6 +52,7 @@ final class LocalReplicas {
 
     private final ReplicaMoves moves;
     private final MissingLogs missing;
+    private final UnforcedTopics unforced = new UnforcedTopics(this::withLogs);
 
     /** Whether the node has applied metadata in which this process is registered. A replica that is assigned after that is new. */
     private boolean began;
@@ -143,6 +144,7 @@ final class LocalReplicas {
                     .setUnclaimedAside(image, nodeId, parts.clock().forStamps().millis());
             findMissingLogs(image);
             applyAll(image);
+            byTopic.keySet().forEach(unforced::found);
             began = true;
         }
     }
@@ -210,6 +212,23 @@ final class LocalReplicas {
             brokers = image.brokers();
             checkFollowers();
         }
+    }
+
+    /** The topics whose replicas a power failure may shorten. */
+    UnforcedTopics unforced() {
+        return unforced;
+    }
+
+    /** The disk has the last list of {@link #unforced}, so the topics that have waited for it stop being durable. */
+    void unforcedWritten(MetadataImage image) {
+        unforced.written().forEach(id -> image.topics().topic(id).ifPresent(topic -> configure(image, topic)));
+    }
+
+    private List<PartitionHandle> withLogs(Uuid topicId) {
+        return byTopic.getOrDefault(topicId, Map.of()).values().stream()
+                .filter(replica -> !replica.withoutLog)
+                .map(replica -> replica.handle)
+                .toList();
     }
 
     /** Makes every leader check its ISR. */
@@ -400,11 +419,13 @@ final class LocalReplicas {
     }
 
     private void configure(MetadataImage image, TopicImage topic) {
-        PartitionActor.Settings settings = settings(image, topic);
-        byTopic.getOrDefault(topic.id(), Map.of())
-                .values()
-                .forEach(replica ->
-                        replica.handle.tell(new Partition.Configure(with(settings, replica.tier, replica.load))));
+        Map<Integer, Replica> ofTopic = byTopic.get(topic.id());
+        if (ofTopic != null) {
+            PartitionActor.Settings settings = settings(image, topic);
+            ofTopic.values()
+                    .forEach(replica ->
+                            replica.handle.tell(new Partition.Configure(with(settings, replica.tier, replica.load))));
+        }
     }
 
     private static PartitionActor.Settings with(
@@ -415,13 +436,16 @@ final class LocalReplicas {
     private PartitionActor.Settings settings(MetadataImage image, TopicImage topic) {
         Map<String, String> own = Links.replicaSettings(image, topic);
         return new PartitionActor.Settings(
-                TopicSettings.toLogConfig(own, parts.settings().get()),
+                unforced.configure(
+                        topic.id(),
+                        TopicSettings.toLogConfig(own, parts.settings().get())),
                 new ReplicationRules(
-                        TopicSettings.minInSyncReplicas(own, parts.settings().get()),
+                        TopicSettings.minInSyncReplicas(own, parts.settings().get(), image),
                         parts.settings().get().getLong("replica.lag.time.max.ms")));
     }
 
     private void remove(Uuid topicId, boolean keepsFiles) {
+        unforced.forget(topicId);
         Map<Integer, Replica> gone = byTopic.remove(topicId);
         if (gone != null) {
             gone.values().forEach(replica -> delete(replica, keepsFiles));
@@ -434,6 +458,9 @@ final class LocalReplicas {
         Replica gone = ofTopic == null ? null : ofTopic.remove(partition);
         if (gone != null) {
             delete(gone, keepsFiles);
+        }
+        if (ofTopic != null && ofTopic.isEmpty()) {
+            remove(topicId, keepsFiles);
         }
     }
 

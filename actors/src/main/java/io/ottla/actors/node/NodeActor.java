@@ -24,6 +24,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.remote.NodeActors;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.limits.Capability;
 import io.ottla.storage.directory.LogDirectory;
 import java.time.Duration;
 import java.util.HashSet;
@@ -171,6 +172,8 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     private record Maintain() implements Command {}
 
+    private record UnforcedWritten(@Nullable Throwable failure) implements Command {}
+
     /** Registers, and asks for whatever else is not answered yet. */
     record AskAgain() implements Command {}
 
@@ -191,6 +194,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
                 .onMessage(MoveReplicas.class, this::onMoveReplicas)
                 .onMessage(AskAgain.class, this::onAskAgain)
                 .onMessage(Maintain.class, this::onMaintain)
+                .onMessage(UnforcedWritten.class, this::onUnforcedWritten)
                 .onMessage(ShutDown.class, this::onShutDown)
                 .onMessage(ShutDownAnswered.class, this::onShutDownAnswered)
                 .onMessage(ReplicaClosed.class, tooEarly -> this)
@@ -319,6 +323,7 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
     private void applied() {
         parts.metadata().publish(image);
         replicas.published(image);
+        listUnforced();
         failedReplicas.settle(image);
         load.answerIfDue(image.sequenceNr(), replicas);
         if (registered().isEmpty()) {
@@ -405,11 +410,33 @@ public final class NodeActor extends AbstractBehavior<NodeActor.Command> {
 
     private Behavior<Command> onMaintain(Maintain maintain) {
         schedule.run(replicas);
+        replicas.unforced().check();
+        listUnforced();
         failedReplicas.tell(image);
         contact.damaged(damagedReplicas.named());
         load.answerIfDue(image.sequenceNr(), replicas);
         if (!replicas.allOpen()) {
             askToServe();
+        }
+        return this;
+    }
+
+    private void listUnforced() {
+        if (image.allows(Capability.DURABLE_ELIGIBILITY) && registered().isPresent()) {
+            replicas.unforced()
+                    .beginWrite()
+                    .map(list -> parts.disks().held().unforced().write(identity.incarnation(), list))
+                    .ifPresent(
+                            write -> getContext().pipeToSelf(write, (done, failure) -> new UnforcedWritten(failure)));
+        }
+    }
+
+    private Behavior<Command> onUnforcedWritten(UnforcedWritten written) {
+        if (written.failure() == null) {
+            replicas.unforcedWritten(image);
+            listUnforced();
+        } else {
+            replicas.unforced().notWritten();
         }
         return this;
     }

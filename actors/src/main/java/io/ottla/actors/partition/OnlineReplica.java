@@ -50,6 +50,8 @@ abstract class OnlineReplica implements Role {
             return onDescribeProducers(describe);
         } else if (command instanceof Partition.ExpireProducers expire) {
             return onExpireProducers(expire);
+        } else if (command instanceof Partition.CheckForced asked) {
+            return onCheckForced(asked);
         } else if (command instanceof Partition.Compaction step) {
             return onCompaction(step);
         } else if (command instanceof Partition.ApplyRepair repair) {
@@ -83,6 +85,13 @@ abstract class OnlineReplica implements Role {
 
     private Role onExpireProducers(Partition.ExpireProducers expire) {
         return guarded(() -> log.expireProducers(expire));
+    }
+
+    private Role onCheckForced(Partition.CheckForced asked) {
+        return guarded(() -> {
+            log.flushes().startIfDue();
+            asked.check().look(log.files());
+        });
     }
 
     private Role onCompaction(Partition.Compaction step) {

@@ -50,6 +50,7 @@ public final class Partition {
                     RoomChanged,
                     IsrAnswered,
                     Configure,
+                    CheckForced,
                     Delete,
                     Close,
                     Maintain,
@@ -273,6 +274,9 @@ public final class Partition {
 
     /** New settings. */
     public record Configure(PartitionActor.Settings settings) implements Command {}
+
+    /** Asks a durable replica whether it has forced the records from before it became durable. A replica without a log ignores it. */
+    public record CheckForced(ForceCheck check) implements Command {}
 
     /**
      * Removes the replica and its files. {@code done} completes when the log's folder name is free again.

@@ -2,6 +2,7 @@ package io.ottla.actors.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.storage.config.CleanupPolicy;
 import io.ottla.storage.config.LogConfig;
 import java.util.Map;
@@ -12,10 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicSettingsTest {
     @Test
-    void hasKafkasDefaults() {
+    void hasKafkasDefaultsAndIsDurable() {
         assertThat(TopicSettings.toLogConfig(Map.of(), BrokerSettings.defaults()))
-                .isEqualTo(LogConfig.DEFAULT);
-        assertThat(TopicSettings.minInSyncReplicas(Map.of(), BrokerSettings.defaults()))
+                .isEqualTo(LogConfig.DEFAULT.toBuilder().flushMessages(1).build());
+        assertThat(TopicSettings.minInSyncReplicas(Map.of(), BrokerSettings.defaults(), MetadataImage.EMPTY))
                 .isEqualTo(1);
         assertThat(TopicSettings.uncleanLeaderElection(Map.of(), BrokerSettings.defaults()))
                 .isFalse();
@@ -44,7 +45,8 @@ class TopicSettingsTest {
         assertThat(log.maxMessageBytes()).isEqualTo(4000);
         assertThat(log.cleanupPolicy()).containsExactlyInAnyOrder(CleanupPolicy.COMPACT, CleanupPolicy.DELETE);
         assertThat(log.timestampType()).isEqualTo(TimestampType.LOG_APPEND_TIME);
-        assertThat(TopicSettings.minInSyncReplicas(Map.of(), broker)).isEqualTo(2);
+        assertThat(TopicSettings.minInSyncReplicas(Map.of(), broker, MetadataImage.EMPTY))
+                .isEqualTo(2);
     }
 
     @Test
@@ -76,7 +78,7 @@ class TopicSettingsTest {
         Map<String, String> overrides = Map.of("retention.ms", "soon", "from.the.future", "1");
 
         assertThat(TopicSettings.toLogConfig(overrides, BrokerSettings.defaults()))
-                .isEqualTo(LogConfig.DEFAULT);
+                .isEqualTo(LogConfig.DEFAULT.toBuilder().flushMessages(1).build());
     }
 
     @ParameterizedTest

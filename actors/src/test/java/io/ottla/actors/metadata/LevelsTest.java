@@ -145,6 +145,11 @@ class LevelsTest {
             case CONTRACTS -> "[data contracts](data-contracts.md)";
             case LINK_WATCH ->
                 "a link's [accepted losses](reference/links.md#after-a-promote), skipped gaps and deadlines of promotes";
+            case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";
+            case DURABLE_ELIGIBILITY ->
+                "[two of three nodes serve](durability.md#after-a-power-failure) after a power failure";
+            case ARRIVAL_TIMES -> "retention from a record's arrival on replicas that copy it later, and in the store";
+            case DEFAULT_DEAD_LETTERS -> "[dead letters](queues.md) for every queue";
             case BACKUP -> "the [backup](backup.md)";
             case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";
         };

@@ -47,6 +47,7 @@ class MetadataImageCodecTest {
                         Optional.of(List.of(2)),
                         Optional.of(1),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()))));
 
         assertThat(new String(MetadataImageCodec.encode(whole), StandardCharsets.ISO_8859_1))

@@ -218,6 +218,7 @@ class LocalReplicasTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())));
     }
 

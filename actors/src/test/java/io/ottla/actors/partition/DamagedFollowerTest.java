@@ -280,7 +280,8 @@ class DamagedFollowerTest {
                 Optional.empty(),
                 false,
                 none,
-                3);
+                3,
+                List.of());
     }
 
     private static boolean isOfCutTail(Path file) {

@@ -26,7 +26,8 @@ public final class Images {
                 Optional.empty(),
                 false,
                 List.of(),
-                0);
+                0,
+                List.of());
     }
 
     /** A partition whose only replica, on node 1, has just been elected uncleanly. */
@@ -47,7 +48,8 @@ public final class Images {
                 Optional.empty(),
                 false,
                 List.of(),
-                leaderEpoch);
+                leaderEpoch,
+                List.of());
     }
 
     /** A partition on nodes 1 and 2 that node 2 leads since an unclean election. */
@@ -68,7 +70,8 @@ public final class Images {
                 Optional.empty(),
                 false,
                 List.of(),
-                uncleanEpoch);
+                uncleanEpoch,
+                List.of());
     }
 
     /** A partition with this leader and no reassignment. */

@@ -27,7 +27,9 @@ record Problems(Backend backend, Call call) {
                 new ArrayList<>(Diagnosis.ofQuorum(backend.monitor().voters()));
         problems.addAll(Diagnosis.ofNodes(shown, samples));
         problems.addAll(WarningProblems.of(shown, samples));
-        problems.addAll(Diagnosis.ofTopics(backend.visibleTopics(call), nodes));
+        List<ClusterFacts.Topic> topics = backend.visibleTopics(call);
+        problems.addAll(Diagnosis.ofTopics(topics, nodes));
+        Diagnosis.ofSingleCopies(topics, nodes).ifPresent(problems::add);
         problems.addAll(TroubleProblems.of(samples, this::sees));
         if (may(AclResource.CLUSTER) && hasHidden(samples)) {
             problems.add(Diagnosis.HIDDEN);

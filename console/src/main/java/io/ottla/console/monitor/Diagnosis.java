@@ -14,6 +14,7 @@ public final class Diagnosis {
     static final String CRITICAL = "critical";
     static final String WARNING = "warning";
     private static final int MAX_TOPICS = 4;
+    private static final int SAFE_REPLICAS = 3;
     private static final double MIN_FREE_SHARE = 0.1;
 
     /**
@@ -120,6 +121,32 @@ public final class Diagnosis {
                     WARNING, affected.size() + " topics are affected in all", "Sort the topics by state to see them."));
         }
         return problems;
+    }
+
+    /** One problem for all topics that have a partition with one replica, in a cluster that could hold more. */
+    public static Optional<Problem> ofSingleCopies(List<ClusterFacts.Topic> topics, List<ClusterFacts.Node> nodes) {
+        long brokers = nodes.stream().filter(ClusterFacts.Node::hasBroker).count();
+        List<String> names = topics.stream()
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(one -> one.replicas().size() == 1))
+                .map(ClusterFacts.Topic::name)
+                .sorted()
+                .toList();
+        if (brokers < 2 || names.isEmpty()) {
+            return Optional.empty();
+        }
+        String first = names.get(0);
+        String subject = names.size() == 1
+                ? "The topic " + first + " has"
+                : "The topics " + String.join(", ", names.subList(0, Math.min(names.size(), MAX_TOPICS)))
+                        + (names.size() > MAX_TOPICS ? " and " + (names.size() - MAX_TOPICS) + " more" : "") + " have";
+        return Optional.of(new Problem(
+                WARNING,
+                subject + " only one copy, which is offline while its node is down and lost with its disk",
+                "Add replicas with 'ottla partition move " + (names.size() == 1 ? first : "TOPIC")
+                        + " --replication-factor " + Math.min(brokers, SAFE_REPLICAS) + "'.",
+                first,
+                null));
     }
 
     private static Problem ofTopic(ClusterFacts.Topic topic, List<ClusterFacts.Node> nodes) {

@@ -56,6 +56,20 @@ class DiagnosisTest {
                 .endsWith("10000 topics are affected in all");
     }
 
+    @Test
+    void listsTopicsWithOneCopyWhereTheClusterCouldHoldMore() {
+        List<ClusterFacts.Topic> topics = List.of(
+                topic("safe", 1, 1, 2, 3),
+                new ClusterFacts.Topic("old", List.of(new ClusterFacts.Partition(0, 2, List.of(2), List.of(2), 1))));
+
+        Diagnosis.Problem problem = Diagnosis.ofSingleCopies(topics, NODES).orElseThrow();
+
+        assertThat(problem.message()).startsWith("The topic old has only one copy");
+        assertThat(problem.remedy()).contains("ottla partition move old --replication-factor 2");
+        assertThat(Diagnosis.ofSingleCopies(topics, NODES.subList(0, 1))).isEmpty();
+        assertThat(Diagnosis.ofSingleCopies(topics.subList(0, 1), NODES)).isEmpty();
+    }
+
     private static ClusterFacts.Topic topic(String name, int leader, Integer... inSync) {
         return new ClusterFacts.Topic(
                 name, List.of(new ClusterFacts.Partition(0, leader, List.of(1, 2, 3), List.of(inSync), 2)));

@@ -37,7 +37,6 @@ class ChartValuesIT {
             settings.a.b=1,settings.a\\.b=2 | settings has a.b twice
             settings.min.insync.replicas=4,replicas=5 | above default.replication.factor, which is 3
             replicas=1,settings.min.insync.replicas=2 | above replicas, which is 1
-            durable=true,settings.log.flush.interval.messages=5 | durable sets log.flush.interval.messages=1
             settings.ottla.roles=connect | ottla.roles lacks broker
             resources.limits.memory=300M | below 384Mi
             heap=2g | heap 2g needs a resources.limits.memory of 3730Mi
@@ -101,7 +100,10 @@ class ChartValuesIT {
                         "ottla.tier.url=s3://bucket/ottla\n",
                         "ottla.backup.key=${dir:/etc/ottla/secrets/backup:key}\n",
                         "mountPath: /etc/ottla/secrets/backup");
-        assertThat(template("durable: true").output()).contains("log.flush.interval.messages=1\n");
+        assertThat(template("durable: false").output())
+                .as("the default of an earlier chart, which --reuse-values keeps")
+                .contains("default.replication.factor=3\n")
+                .doesNotContain("log.flush.interval.messages");
         assertThat(template("{}").output()).doesNotContain("log.flush");
     }
 

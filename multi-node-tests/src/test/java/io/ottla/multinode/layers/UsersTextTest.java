@@ -24,6 +24,7 @@ class UsersTextTest {
             "CleanShutdown",
             "DevNode",
             "HeldLogs",
+            "UnforcedTopicsFile",
             "JsonError",
             "KnownLogDirs",
             "MetaProperties",

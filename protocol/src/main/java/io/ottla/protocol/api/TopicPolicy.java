@@ -8,6 +8,7 @@ import io.ottla.actors.controller.Controller.Reassignment;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.TopicImage;
 import java.util.HashMap;
 import java.util.List;
@@ -40,10 +41,11 @@ public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
     /** An administrator is a caller who may change the cluster's settings, and so the rules. */
     public Optional<String> ofCreation(NewTopic topic, boolean byAdministrator) {
         boolean placed = !topic.assignments().isEmpty();
-        int partitions = placed ? topic.assignments().size() : orDefault(topic.partitions(), "num.partitions");
+        int partitions =
+                placed ? topic.assignments().size() : orDefault(topic.partitions(), settings.getInt("num.partitions"));
         int replicas = placed
                 ? topic.assignments().getOrDefault(0, List.of()).size()
-                : orDefault(topic.replicationFactor(), "default.replication.factor");
+                : orDefault(topic.replicationFactor(), ReplicaDefaults.factor(settings.replicationFactor(), image));
         boolean asFlowsDo = partitions == 1
                 && "compact".equals(topic.configs().get("cleanup.policy"))
                 && OF_FLOWS.matcher(topic.name()).matches();
@@ -103,8 +105,8 @@ public record TopicPolicy(MetadataImage image, BrokerSettings settings) {
                                 .isPresent());
     }
 
-    private int orDefault(int given, String setting) {
-        return given == -1 ? settings.getInt(setting) : given;
+    private static int orDefault(int given, int byDefault) {
+        return given == -1 ? byDefault : given;
     }
 
     private TopicRules rules() {

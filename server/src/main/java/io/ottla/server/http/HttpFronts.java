@@ -3,11 +3,7 @@ package io.ottla.server.http;
 import akka.Done;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
-import io.ottla.actors.health.Warnings;
-import io.ottla.actors.node.BrokerNode;
-import io.ottla.coordinators.NodeCoordinators;
 import io.ottla.server.address.HostAndPort;
-import io.ottla.server.health.StopCheck;
 import io.ottla.server.listeners.PortClaims;
 import io.ottla.server.stats.NodeStats;
 import io.ottla.web.FrontAccess;
@@ -57,19 +53,20 @@ public final class HttpFronts {
      * Everything that a node answers.
      *
      * @param checks what must be ready
+     * @param stoppable whether the node may stop
      * @param parts what is served beside health and metrics
      * @param partMetrics asked at the first scrape
      */
     public static List<RouteSource> sources(
             ActorSystem<?> system,
-            BrokerNode<NodeCoordinators> node,
             NodeStats stats,
             List<HealthCheck> checks,
+            HealthCheck stoppable,
             List<RouteSource> parts,
             Supplier<MultiCollector[]> partMetrics) {
 
         List<RouteSource> sources = new ArrayList<>();
-        sources.add(new HealthRoutes(checks, new StopCheck(node, Warnings.of(system))));
+        sources.add(new HealthRoutes(checks, stoppable));
         sources.add(new MetricsRoutes(
                 () -> NodeMetrics.registry(stats, stats.limits(), partMetrics.get()),
                 system.dispatchers().lookup(DispatcherSelector.blocking())));

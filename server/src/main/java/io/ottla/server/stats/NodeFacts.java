@@ -103,7 +103,7 @@ public final class NodeFacts implements ClusterFacts {
     @Override
     public List<Topic> topics() {
         MetadataImage image = broker.metadata().image();
-        int minInSync = broker.settings().get().getInt("min.insync.replicas");
+        int minInSync = broker.settings().get().minInSyncReplicas();
         TopicList list = cached.get();
         if (list == null || list.sequenceNr() != image.sequenceNr() || list.defaultMinInSync() != minInSync) {
             list = new TopicList(
@@ -128,9 +128,11 @@ public final class NodeFacts implements ClusterFacts {
     }
 
     private Topic describe(TopicImage topic) {
+        MetadataImage image = broker.metadata().image();
         int minInSync = TopicSettings.minInSyncReplicas(
-                broker.metadata().image().config(ConfigResource.topic(topic.name())),
-                broker.settings().get());
+                image.config(ConfigResource.topic(topic.name())),
+                broker.settings().get(),
+                image);
         return new Topic(
                 topic.name(),
                 topic.partitions().stream()

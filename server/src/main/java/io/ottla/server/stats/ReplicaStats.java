@@ -110,7 +110,8 @@ final class ReplicaStats {
         for (TopicImage topic : image.topics().all()) {
             int minInSync = TopicSettings.minInSyncReplicas(
                     image.config(ConfigResource.topic(topic.name())),
-                    broker.settings().get());
+                    broker.settings().get(),
+                    image);
             for (PartitionImage partition : topic.partitions()) {
                 if (PartitionChangeCounts.reportingNode(image, partition) == broker.nodeId()) {
                     result.add(state(topic.name(), partition, minInSync));

@@ -67,6 +67,8 @@ public final class ServerNode implements EmbeddedNode {
                 .toList();
         Map<String, String> settings = new HashMap<>(spec.settings());
         settings.putIfAbsent("ottla.threads.follow.cores", "false");
+        // A test's records need not outlast a power failure.
+        settings.putIfAbsent("log.flush.interval.messages", Long.toString(Long.MAX_VALUE));
         String user = settings.remove(NodeSpec.FIRST_USER);
         String password = settings.remove(NodeSpec.FIRST_PASSWORD);
         NodeOptions options = NodeOptions.dev(spec.folder())

@@ -11,6 +11,8 @@ import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.config.catalogue.Catalogue;
 import io.ottla.actors.config.catalogue.Setting;
 import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,20 @@ public final class ConfigDescriber {
             case GROUP -> group(overrides, broker);
             case CLIENT_METRICS -> clientMetrics(overrides);
         };
+    }
+
+    /**
+     * All settings of a topic, with the {@code min.insync.replicas} that holds by default for so many replicas.
+     *
+     * @param replicas the most replicas that one of its partitions has, without those that are being added
+     */
+    public static List<DescribedConfig> describeTopic(
+            Map<String, String> overrides, BrokerSettings broker, MetadataImage image, int replicas) {
+        Optional<String> byDefault = Optional.of(Integer.toString(
+                ReplicaDefaults.minInSync(ReplicaDefaults.atLevel(ReplicaDefaults.UNSET, image), replicas)));
+        return topic(overrides, broker).stream()
+                .map(config -> config.name().equals("min.insync.replicas") ? config.withDefault(byDefault) : config)
+                .toList();
     }
 
     /** The levels of all loggers. They have neither type nor synonyms. */

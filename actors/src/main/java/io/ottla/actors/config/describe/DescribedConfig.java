@@ -31,6 +31,23 @@ public record DescribedConfig(
         synonyms = List.copyOf(synonyms);
     }
 
+    /** This setting with another default. */
+    DescribedConfig withDefault(Optional<String> byDefault) {
+        return new DescribedConfig(
+                name,
+                source == ConfigSource.DEFAULT ? byDefault : value,
+                source,
+                readOnly,
+                sensitive,
+                synonyms.stream()
+                        .map(one -> one.source() == ConfigSource.DEFAULT
+                                ? new ConfigSynonym(one.name(), byDefault, ConfigSource.DEFAULT)
+                                : one)
+                        .toList(),
+                type,
+                documentation);
+    }
+
     /** The type's id in DescribeConfigs; 0 where it is not known. */
     public byte typeId() {
         return type.map(DescribedConfig::idOf).orElse((byte) 0);

@@ -35,9 +35,9 @@ public final class BrokerDecisions {
      * Registers a process of a broker (safety rule M8). The process starts fenced, and so leads nothing. A repeated registration of the
      * same incarnation changes nothing.
      *
-     * <p>A broker that did not shut down cleanly may have lost the tail of its logs, so it leaves every ISR and ELR. A broker that has lost
-     * a log, even after a clean shutdown, is no longer that partition's last known leader. An unclean election takes it last
-     * (safety rule R9).
+     * <p>A broker that did not shut down cleanly may have lost the tail of its logs, so it leaves every ISR and ELR. Only the logs that it
+     * has forced stay eligible (safety rule M13). A broker that has lost a log, even after a clean shutdown, is no longer that partition's
+     * last known leader. An unclean election takes it last (safety rule R9).
      */
     public List<MetadataEvent> register(MetadataImage image, RegisterBroker wanted) {
         BrokerImage before = image.node(wanted.id()).orElse(null);
@@ -81,7 +81,10 @@ public final class BrokerDecisions {
         if (logs.hasAgain(draft.place())) {
             return draft.foundLostLog(id);
         }
-        return clean ? draft : draft.mayLackRecords(id);
+        if (clean) {
+            return draft;
+        }
+        return logs.wasForced(draft.place()) ? draft.crashedWithForcedLog(id) : draft.mayLackRecords(id);
     }
 
     /** Unfences the registered process of a broker, and holds elections for its leaderless partitions. Any other process is ignored. */

@@ -7,7 +7,7 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
  * Defaults for values that a topic creation request or the metadata leaves unset.
  *
  * @param partitions num.partitions
- * @param replicationFactor default.replication.factor
+ * @param replicationFactor default.replication.factor, for {@link io.ottla.actors.metadata.ReplicaDefaults#factor}
  * @param maxPartitionsPerRequest the most partitions that one topic of a request may get, so that a typing error does not take the cluster
  *     down
  * @param rules the rules for partitions whose topics set nothing

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** What a registering broker has found on its disks, and what it has lost (safety rule R9). */
@@ -18,6 +19,9 @@ final class Findings {
     private final Optional<Set<TopicPlace>> lost;
     private final Set<TopicPlace> regained;
     private final boolean lacksDirectory;
+
+    /** The topics whose logs a crash of the previous process may have shortened; empty for all. */
+    private final Optional<Set<Uuid>> unforced;
 
     /**
      * Compares the logs and directories of a registering process with those of the broker's previous process.
@@ -32,6 +36,9 @@ final class Findings {
         boolean sameFolder = before != null && before.quorumDirectoryId().equals(process.quorumDirectoryId());
         Optional<Controller.LogChanges> changes = process.logChanges().filter(known -> sameFolder);
         lost = changes.map(known -> places(known.lost()));
+        unforced = changes.flatMap(Controller.LogChanges::forced)
+                .filter(forced -> before != null && forced.incarnation().equals(before.incarnation()))
+                .map(forced -> Set.copyOf(forced.except()));
         regained = places(process.logs().orElse(List.of()).stream()
                 .filter(logs -> before != null
                         && process.logDirs().contains(logs.directoryId())
@@ -62,6 +69,11 @@ final class Findings {
     /** Whether the process has a log that the previous process lacked. That log dates from before the previous process ran. */
     boolean hasAgain(TopicPlace place) {
         return regained.contains(place);
+    }
+
+    /** Whether the previous process has forced each record of this log before it counted for it (safety rule M13). */
+    boolean wasForced(TopicPlace place) {
+        return unforced.filter(topics -> !topics.contains(place.topicId())).isPresent();
     }
 
     private static Set<TopicPlace> places(List<LogsOfTopic> logs) {

@@ -13,6 +13,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.limits.Capability;
 import java.util.ArrayList;
@@ -93,8 +94,9 @@ public final class TopicDecisions {
         if (wanted.assignments().isEmpty()) {
             int partitions = wanted.partitions() == -1 ? defaults.partitions() : wanted.partitions();
             checkPartitionCount(partitions);
-            replicationFactor =
-                    wanted.replicationFactor() == -1 ? defaults.replicationFactor() : wanted.replicationFactor();
+            replicationFactor = wanted.replicationFactor() == -1
+                    ? ReplicaDefaults.factor(defaults.replicationFactor(), image)
+                    : wanted.replicationFactor();
             boolean clamped = mayClamp || internal || wanted.replicationFactor() == -1;
             placed = assignments.place(partitions, replicationFactor, clamped, random.nextInt());
         } else {

@@ -60,7 +60,8 @@ public final class Losses {
      * @param idleMs how old its newest records are
      */
     public static boolean mayHaveMissedDeletions(PartitionImage partition, int nodeId, LogConfig config, long idleMs) {
-        return config.isCompacted() && !isCountedOn(partition, nodeId) && idleMs > config.deleteRetentionMs();
+        boolean trusted = isCountedOn(partition, nodeId) && !partition.crashed().contains(nodeId);
+        return config.isCompacted() && !trusted && idleMs > config.deleteRetentionMs();
     }
 
     /** Whether this copy may lack keys: an unclean election may have dropped the newer records that superseded those in the copied gaps. */

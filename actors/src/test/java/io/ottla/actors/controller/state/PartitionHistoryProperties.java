@@ -79,6 +79,7 @@ class PartitionHistoryProperties {
                                 change.emptied(),
                                 change.copies(),
                                 Optional.empty(),
+                                Optional.empty(),
                                 Optional.empty())),
                 broken(
                         "an epoch has one leader",
@@ -185,6 +186,7 @@ class PartitionHistoryProperties {
                 change.emptied(),
                 change.copies(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -214,6 +216,7 @@ class PartitionHistoryProperties {
                 change.emptied(),
                 change.copies(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -240,6 +243,7 @@ class PartitionHistoryProperties {
                 change.removingReplicas(),
                 change.emptied(),
                 change.copies(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

@@ -65,6 +65,7 @@ class LogDecisionsTest {
                 Optional.empty(),
                 false,
                 none,
-                0);
+                0,
+                List.of());
     }
 }

@@ -49,7 +49,8 @@ record Sabotage(BalancedCluster cluster, Set<BalanceRule> broken) {
                 change.emptied(),
                 change.copies(),
                 change.mover(),
-                change.pinned().filter(pin -> !broken.contains(BalanceRule.B4_LEAVE_THE_OPERATORS_PLACEMENT)));
+                change.pinned().filter(pin -> !broken.contains(BalanceRule.B4_LEAVE_THE_OPERATORS_PLACEMENT)),
+                Optional.empty());
     }
 
     MetadataImage seen(MetadataImage image) {

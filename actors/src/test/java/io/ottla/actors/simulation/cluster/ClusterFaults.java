@@ -12,6 +12,8 @@ final class ClusterFaults {
     private static final long TIME_TO_LEAVE_MS = 300;
     private static final Set<Integer> KINDS_THAT_MEND = Set.of(4, 5, 9, 12);
     private static final int PREFERRED_ELECTION = 19;
+    private static final int SWITCH = 20;
+    private static final int BLACKOUT = 21;
 
     private final SimulatedWorld world;
     private final long untilMs;
@@ -26,6 +28,11 @@ final class ClusterFaults {
         this.world = world;
         this.untilMs = untilMs;
         IntStream.range(0, operator ? 19 : 17).forEach(kinds::add);
+        if (world.rules.switches()) {
+            // A switch matters only in a cluster that commits records.
+            kinds.removeIf(kind -> !KINDS_THAT_MEND.contains(kind) && world.random.nextInt(3) > 0);
+            kinds.addAll(List.of(SWITCH, SWITCH, SWITCH, SWITCH, BLACKOUT));
+        }
         if (world.removesRecords) {
             // New copies that get the lead need a cluster that works, so each seed leaves half of the faults out.
             kinds.removeIf(kind -> !KINDS_THAT_MEND.contains(kind) && world.random.nextBoolean());
@@ -61,8 +68,25 @@ final class ClusterFaults {
             case 15 -> leave(node);
             case 16 -> refuseWrites(node);
             case PREFERRED_ELECTION -> world.operator.electPreferred();
+            case SWITCH -> switchDurability();
+            case BLACKOUT -> blackOut(node);
             default -> world.operator.act(node);
         }
+    }
+
+    /** The power often fails while the nodes are still switching. */
+    private void switchDurability() {
+        world.operator.setDurable(world.random.nextBoolean());
+        long failsInMs = world.random.nextInt(300);
+        if (world.random.nextInt(3) == 0 && world.time.nowMs() + failsInMs < untilMs) {
+            world.time.after(failsInMs, () -> blackOut(world.anyNode()));
+        }
+    }
+
+    /** All nodes lose power, and all but one return. */
+    void blackOut(SimulatedNode away) {
+        world.nodes.forEach(node -> crash(node, SimulatedNode::losePower));
+        world.nodes.stream().filter(node -> node != away).forEach(SimulatedNode::start);
     }
 
     /** Only a leader is left with a tail that the others lack. */

@@ -2,6 +2,7 @@ package io.ottla.actors.simulation.cluster;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import io.ottla.actors.controller.Controller;
+import io.ottla.limits.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ public final class ClusterSimulator {
     private static final long LEADERS_THERE_MS = FAULTS_UNTIL_MS + 4_000;
     private static final long END_MS = LEADERS_THERE_MS + 8_000;
     private static final long MOMENT_MS = 1_000;
+    private static final long RECOVERY_MS = 4_000;
 
     private final SimulatedWorld world;
     private final Workload workload;
@@ -86,7 +88,27 @@ public final class ClusterSimulator {
         }
         wholeness.check();
         workload.check();
+        if (world.rules.switches()
+                && !world.rules.waitsForAllReplicas()
+                && world.controller.committed().allows(Capability.DURABLE_ELIGIBILITY)) {
+            loseOneNodeInAPowerFailure(wholeness);
+        }
         return world.invariants.acknowledged();
+    }
+
+    /** A durable topic gets leaders without an operator, whatever it was before. The invariants check that they lack nothing. */
+    private void loseOneNodeInAPowerFailure(Wholeness wholeness) {
+        world.operator.setDurable(true);
+        long limitMs = world.time.nowMs() + RECOVERY_MS;
+        until(world.time.nowMs() + MOMENT_MS);
+        while (!(wholeness.isWhole() && world.nodes.stream().allMatch(SimulatedNode::hasForcedAll))) {
+            if (!world.time.step(limitMs)) {
+                throw new Invariants.Violation(Invariant.ALL_IS_WELL_AGAIN, "a durable topic does not count as forced");
+            }
+        }
+        faults.blackOut(world.anyNode());
+        until(world.time.nowMs() + RECOVERY_MS);
+        wholeness.checkAllLed();
     }
 
     private void until(long ms) {

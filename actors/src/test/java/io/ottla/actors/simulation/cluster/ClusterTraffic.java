@@ -117,7 +117,7 @@ final class ClusterTraffic {
                 0,
                 world.rules.reads(),
                 logs,
-                Optional.of(new Controller.LogChanges(List.of(), List.of(), 0)),
+                Optional.of(new Controller.LogChanges(List.of(), List.of(), 0, node.forced())),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),

@@ -47,7 +47,7 @@ final class Damages {
     private void changed(PartitionImage before, PartitionImage after, MetadataImage image) {
         forget(before, after);
         int partition = after.partition();
-        boolean noneIsComplete = !before.hasLeader() && !before.elr().contains(after.leader());
+        boolean noneIsComplete = !before.hasLeader() && !before.trustedElr().contains(after.leader());
         if (noneIsComplete && after.hasLeader() && !world.invariants.isExcused(partition)) {
             boolean complete = new Elections(world).check(before, after, image);
             if (atRisk.remove(partition) && !complete) {
@@ -77,6 +77,9 @@ final class Damages {
         members.add(partition.lastKnownLeader());
         if (nobodyClean && members.stream().anyMatch(id -> damaged.contains(new Damage(id, partition.partition())))) {
             atRisk.add(partition.partition());
+        } else if (partition.crashed().stream().anyMatch(id -> !world.node(id).isUnclean())) {
+            // A replica has returned with a forced log, which no election may pass over.
+            atRisk.remove(partition.partition());
         }
     }
 }

@@ -54,6 +54,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
             SimulatedNode node,
             TopicIdPartition id,
             int minInSync,
+            boolean durable,
             CompletionStage<?> folderIsFree) {
         this.world = world;
         this.node = node;
@@ -62,7 +63,7 @@ final class HostedReplica implements SimulatedHost.Surroundings {
         this.link = new ReplicaLink(world, node, id.partition());
         this.checks = new ReplicaChecks(world, node.id(), id.partition(), log, node.disk());
         this.minInSync = minInSync;
-        this.settings = world.rules.settings(minInSync, false);
+        this.settings = world.rules.settings(minInSync, durable, false);
         checks.configured(minInSync);
         Replication replication = new Replication(
                 (leader, epoch, follower) -> new SimulatedFeed(link, leader, epoch, follower), this::propose, node);
@@ -86,10 +87,10 @@ final class HostedReplica implements SimulatedHost.Surroundings {
     }
 
     /** The metadata says this about the partition, and that so many replicas shall be in sync. */
-    void decided(PartitionImage partition, int newMinInSync) {
+    void decided(PartitionImage partition, int newMinInSync, boolean durable) {
         boolean leads = partition.leader() == node.id()
                 || (!world.rules.keeps(Rule.LEAD_WHEN_ELECTED) && partition.hasLeader() && partition.leaderEpoch() > 0);
-        PartitionActor.Settings wanted = world.rules.settings(newMinInSync, leads);
+        PartitionActor.Settings wanted = world.rules.settings(newMinInSync, durable, leads);
         if (newMinInSync != minInSync || !wanted.equals(settings)) {
             minInSync = newMinInSync;
             settings = wanted;

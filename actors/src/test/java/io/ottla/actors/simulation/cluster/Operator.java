@@ -62,8 +62,18 @@ final class Operator {
     }
 
     private void setMinInSync(Optional<String> value) {
-        var change = new Controller.ConfigChange(
-                ConfigResource.topic(SimulatedWorld.TOPIC), Map.of("min.insync.replicas", value));
+        set("min.insync.replicas", value);
+    }
+
+    /** Makes the topic durable, or not. */
+    void setDurable(boolean durable) {
+        if (world.hasController()) {
+            set("flush.messages", Optional.of(durable ? "1" : Long.toString(Long.MAX_VALUE)));
+        }
+    }
+
+    private void set(String name, Optional<String> value) {
+        var change = new Controller.ConfigChange(ConfigResource.topic(SimulatedWorld.TOPIC), Map.of(name, value));
         ask(new Controller.AlterConfigs(List.of(change), false, nobody()));
     }
 

@@ -26,6 +26,11 @@ final class PlainProducers implements Workload {
     }
 
     @Override
+    public boolean switchesDurability() {
+        return true;
+    }
+
+    @Override
     public boolean bringsAnOperator() {
         return true;
     }

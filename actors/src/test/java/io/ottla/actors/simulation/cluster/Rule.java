@@ -48,6 +48,12 @@ enum Rule {
     FORGET_UNCLEAN_BROKERS(Invariant.ACKNOWLEDGED_IS_KEPT),
     /** M13: where no replica is known to be complete, the logs are compared. */
     COMPARE_LOGS(Invariant.MOST_COMPLETE_LOG_LEADS),
+    /** M13: a topic stays durable on a node until that node's disk says that it is not. */
+    LIST_BEFORE_RELAXING(Invariant.ACKNOWLEDGED_IS_KEPT),
+    /** M13: a topic that has become durable counts as forced once its older records are. */
+    FORCE_BEFORE_UNLISTING(Invariant.ACKNOWLEDGED_IS_KEPT),
+    /** M13: a node that registers says which logs it has forced. */
+    TELL_OF_FORCED_LOGS(Invariant.ALL_IS_WELL_AGAIN),
     /** C1: whoever was superseded as the controller commits nothing more. */
     ONE_WRITER(Invariant.EPOCHS_GO_UP),
     /** C3, C5: what is older than what is known is ignored. */

@@ -261,7 +261,8 @@ final class SimulatedController {
                 change.emptied(),
                 change.copies(),
                 change.mover(),
-                change.pinned());
+                change.pinned(),
+                change.crashed());
     }
 
     private static List<Integer> without(List<Integer> all, List<Integer> removed) {

@@ -1,5 +1,6 @@
 package io.ottla.actors.simulation.cluster;
 
+import io.ottla.actors.controller.Controller.ForcedLogs;
 import io.ottla.actors.controller.LogHistory;
 import io.ottla.actors.controller.LogsReported;
 import io.ottla.actors.controller.state.partition.ReportedLogs;
@@ -8,10 +9,13 @@ import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.node.UnforcedTopics;
 import io.ottla.actors.partition.Partition;
+import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
 import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.Brokers;
+import io.ottla.limits.Capability;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.LogDirectoryOptions;
@@ -42,6 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedNode implements Brokers {
     private static final int WRITE_AHEAD_BYTES = 4_000;
     private static final long RECLAIM_MS = 200;
+    private static final int LIST_MS = 400;
     private static final Path LOGS = Path.of("/logs");
 
     private final int id;
@@ -52,6 +57,11 @@ final class SimulatedNode implements Brokers {
     private final Map<Integer, HostedReplica> replicas = new TreeMap<>();
     private final Map<Integer, CompletableFuture<Boolean>> deleting = new HashMap<>();
     private final List<Runnable> heldByPause = new ArrayList<>();
+    private UnforcedTopics unforced = new UnforcedTopics(this::handles);
+
+    /** What the file of {@link #unforced} says. */
+    private Optional<ForcedLogs> forced = Optional.empty();
+
     private InMemoryDisk disk = new InMemoryDisk();
     private PartitionRegistry registry = new PartitionRegistry();
     private @Nullable LogDirectory directory;
@@ -199,7 +209,7 @@ final class SimulatedNode implements Brokers {
     /** The power is gone, and with it what was not forced to disk: where acknowledgements wait for that, nothing that counts. */
     void losePower() {
         kill();
-        mayLack = !rules.forced();
+        mayLack = !rules.forced() || rules.switches();
         disk.powerGone(random);
         replayWriteAheadLog();
         logs.forEach((partition, log) -> log.readFiles(disk, LOGS.resolve(SimulatedWorld.TOPIC + "-" + partition)));
@@ -220,6 +230,7 @@ final class SimulatedNode implements Brokers {
         mayLack = true;
         disk = new InMemoryDisk();
         logs.clear();
+        forced = Optional.empty();
         logDir = newLogDir();
     }
 
@@ -235,6 +246,7 @@ final class SimulatedNode implements Brokers {
         replicas.clear();
         deleting.clear();
         heldByPause.clear();
+        unforced = new UnforcedTopics(this::handles);
         registry = new PartitionRegistry();
         directory = null;
         disk.processGone();
@@ -261,19 +273,69 @@ final class SimulatedNode implements Brokers {
         unclean = false;
         mayLack = false;
 
-        for (TopicImage topic : image.topics().all()) {
-            int minInSync = minInSync(topic.name());
-            for (PartitionImage partition : topic.partitions()) {
-                if (partition.replicas().contains(id)) {
-                    open(topic, partition.partition(), minInSync).decided(partition, minInSync);
-                } else {
-                    delete(topic, partition.partition());
-                }
-            }
+        image.topics().all().forEach(this::apply);
+        if (registration(before).isEmpty()) {
+            image.topics().all().forEach(topic -> unforced.found(topic.id()));
         }
+        listUnforced();
         if (!image.brokers().equals(before.brokers())) {
             tellAll(new Partition.CheckFollowers());
         }
+    }
+
+    private void apply(TopicImage topic) {
+        int minInSync = minInSync(topic.name());
+        boolean wanted = Optional.ofNullable(
+                        image.config(ConfigResource.topic(topic.name())).get("flush.messages"))
+                .map("1"::equals)
+                .orElse(rules.forced());
+        boolean durable = unforced.configure(topic.id(), rules.logs(wanted)).isDurable()
+                && (wanted || rules.keeps(Rule.LIST_BEFORE_RELAXING));
+        for (PartitionImage partition : topic.partitions()) {
+            if (partition.replicas().contains(id)) {
+                open(topic, partition.partition(), minInSync, durable).decided(partition, minInSync, durable);
+            } else {
+                delete(topic, partition.partition());
+            }
+        }
+    }
+
+    private Collection<PartitionHandle> handles(Uuid topic) {
+        return rules.keeps(Rule.FORCE_BEFORE_UNLISTING)
+                ? replicas.values().stream().map(HostedReplica::handle).toList()
+                : List.of();
+    }
+
+    /** A write takes any time. It may reach the disk although it fails, or although the process ends before it has heard of that. */
+    private void listUnforced() {
+        if (!image.allows(Capability.DURABLE_ELIGIBILITY) || registration().isEmpty()) {
+            return;
+        }
+        UUID process = incarnation();
+        unforced.beginWrite()
+                .ifPresent(list -> after(process, random.nextInt(random.nextBoolean() ? 5 : LIST_MS), () -> {
+                    boolean fails = random.nextInt(10) == 0;
+                    if (!fails || random.nextBoolean()) {
+                        forced = list.topics().map(topics -> new ForcedLogs(process, List.copyOf(topics)));
+                    }
+                    after(process, random.nextInt(20), fails ? unforced::notWritten : this::listed);
+                }));
+    }
+
+    private void listed() {
+        unforced.written().forEach(topic -> image.topics().topic(topic).ifPresent(this::apply));
+        listUnforced();
+    }
+
+    /** What a registration says of the forced logs. */
+    Optional<ForcedLogs> forced() {
+        return forced.filter(unused -> rules.keeps(Rule.TELL_OF_FORCED_LOGS));
+    }
+
+    /** Whether the disk says that this process has forced all its logs. */
+    boolean hasForcedAll() {
+        return forced.filter(logs -> isIn(logs.incarnation()) && logs.except().isEmpty())
+                .isPresent();
     }
 
     private void tellAll(Partition.Command command) {
@@ -308,11 +370,11 @@ final class SimulatedNode implements Brokers {
         logs.remove(partition);
     }
 
-    private HostedReplica open(TopicImage topic, int partition, int minInSync) {
+    private HostedReplica open(TopicImage topic, int partition, int minInSync, boolean durable) {
         return replicas.computeIfAbsent(partition, unused -> {
             TopicIdPartition name = new TopicIdPartition(topic.id(), partition, topic.name());
             CompletableFuture<Boolean> free = deleting.getOrDefault(partition, CompletableFuture.completedFuture(true));
-            HostedReplica replica = new HostedReplica(world, this, name, minInSync, free);
+            HostedReplica replica = new HostedReplica(world, this, name, minInSync, durable, free);
             registry.add(replica.handle());
             return replica;
         });
@@ -338,7 +400,11 @@ final class SimulatedNode implements Brokers {
 
     /** Its own registration, if this very process is the registered one. */
     Optional<BrokerImage> registration() {
-        return Optional.ofNullable(image.brokers().get(id))
+        return registration(image);
+    }
+
+    private Optional<BrokerImage> registration(MetadataImage metadata) {
+        return Optional.ofNullable(metadata.brokers().get(id))
                 .filter(broker ->
                         incarnation.isPresent() && broker.incarnation().equals(incarnation.get()));
     }
@@ -360,6 +426,8 @@ final class SimulatedNode implements Brokers {
     void maintain() {
         disk.setTime(world.wallMs());
         registry.fullDisks().measure(world.time.nowMs());
+        unforced.check();
+        listUnforced();
         if (random.nextInt(7) == 0) {
             tellAll(new Partition.CheckFollowers());
         }

@@ -15,6 +15,9 @@ final class SimulatedWorld {
     private static final long MAX_LAG_MS = 300;
     private static final int FORCED_OF_TEN = 3;
 
+    /** Each older level gets one of so many seeds, and the newest the rest. */
+    private static final int LEVEL_CHOICES = 17;
+
     final Random random;
     final SimulatedTime time = new SimulatedTime();
     final SimulatedNetwork network;
@@ -44,6 +47,7 @@ final class SimulatedWorld {
         rules = new SimulationRules(
                 MAX_LAG_MS,
                 random.nextInt(10) < FORCED_OF_TEN || isAboutForcing(broken),
+                workload.switchesDurability() && (seed % 3 == 2 || isAboutSwitching(broken)) && !isAboutForcing(broken),
                 seed / 4 % 2 == 0,
                 workload.logs(SimulationRules.FLUSHED_NOW_AND_THEN, random),
                 broken);
@@ -54,11 +58,19 @@ final class SimulatedWorld {
         damages = new Damages(this);
         operator = new Operator(this, workload.bearsUncleanElections() && seed % 7 == 6);
         controller = new SimulatedController(
-                rules, invariants, this::onCommit, 1 + Math.floorMod(seed, rules.reads()), random);
+                rules,
+                invariants,
+                this::onCommit,
+                Math.min(rules.reads(), 1 + Math.floorMod(seed, LEVEL_CHOICES)),
+                random);
     }
 
     private static boolean isAboutForcing(Set<Rule> broken) {
         return broken.contains(Rule.COUNT_WHAT_THE_DISK_HAS) || broken.contains(Rule.FETCH_ONCE_FORCED);
+    }
+
+    private static boolean isAboutSwitching(Set<Rule> broken) {
+        return broken.contains(Rule.LIST_BEFORE_RELAXING) || broken.contains(Rule.FORCE_BEFORE_UNLISTING);
     }
 
     private void onCommit(MetadataImage before, MetadataImage image) {

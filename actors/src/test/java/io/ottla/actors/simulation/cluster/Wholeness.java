@@ -28,6 +28,16 @@ final class Wholeness {
         }
     }
 
+    /** Each partition has a leader that runs. */
+    void checkAllLed() {
+        for (PartitionImage partition : partitions()) {
+            if (!partition.hasLeader() || !world.node(partition.leader()).isUp()) {
+                throw new Invariants.Violation(
+                        Invariant.ALL_IS_WELL_AGAIN, "nobody leads: " + partition + describe(partition));
+            }
+        }
+    }
+
     private List<PartitionImage> partitions() {
         return world.controller
                 .committed()

@@ -13,6 +13,11 @@ public interface Workload {
         return false;
     }
 
+    /** Whether some seeds switch the topic between durable and not, and end with a power failure after which a node stays away. */
+    default boolean switchesDurability() {
+        return false;
+    }
+
     /** Whether some seeds may have an operator who elects uncleanly at once. Little is promised of their records. */
     default boolean bearsUncleanElections() {
         return false;

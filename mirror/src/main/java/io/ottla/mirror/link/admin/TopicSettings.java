@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.jspecify.annotations.Nullable;
 
 /** Decides which settings a mirror takes from its source topic. */
 public final class TopicSettings {
@@ -28,6 +29,7 @@ public final class TopicSettings {
     private static final Pattern LOCAL = Pattern.compile("min\\.insync\\.replicas|unclean\\.leader\\.election\\.enable"
             + "|.*\\.throttled\\.replicas|remote\\..*|local\\.retention\\..*");
 
+    private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String TIERED = "remote.storage.enable";
 
     /** Not among them are the settings that stop the copying or delete what the store has. */
@@ -45,10 +47,24 @@ public final class TopicSettings {
     }
 
     public static List<AlterConfigOp> changes(Config original, Config copy, List<String> kept) {
-        return changes(
+        List<AlterConfigOp> changes = changes(
                 original,
                 copy,
                 name -> !kept.contains(name) && !LOCAL.matcher(name).matches());
+        ConfigEntry minimum = original.get(MIN_IN_SYNC);
+        if (!kept.contains(MIN_IN_SYNC) && minimum != null && isHigher(minimum, copy.get(MIN_IN_SYNC))) {
+            changes.add(new AlterConfigOp(new ConfigEntry(MIN_IN_SYNC, minimum.value()), AlterConfigOp.OpType.SET));
+        }
+        return changes;
+    }
+
+    /** Whether somebody has asked the source for more replicas in sync than the mirror needs. A lower minimum is not copied. */
+    private static boolean isHigher(ConfigEntry there, @Nullable ConfigEntry here) {
+        return here != null && !there.isDefault() && count(there) > count(here);
+    }
+
+    private static int count(ConfigEntry entry) {
+        return entry.value() != null && entry.value().matches("\\d{1,9}") ? Integer.parseInt(entry.value()) : 0;
     }
 
     /** What tiers a mirror as its source is tiered. It never switches tiering off. Redpanda also tiers compacted topics; Ottla does not. */

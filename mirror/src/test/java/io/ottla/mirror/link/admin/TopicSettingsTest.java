@@ -55,6 +55,20 @@ class TopicSettingsTest {
         assertThat(TopicSettings.tiering(OF_REDPANDA, plain, List.of())).isEmpty();
     }
 
+    @Test
+    void onlyAHigherMinimumInSyncIsCopied() {
+        Config mirror = config(Map.of("min.insync.replicas", "2"));
+        Config stricter = config(Map.of("min.insync.replicas", "3"));
+
+        assertThat(TopicSettings.changes(stricter, mirror, List.of()))
+                .map(change -> change.opType() + " " + change.configEntry().value())
+                .containsExactly("SET 3");
+        assertThat(TopicSettings.changes(config(Map.of("min.insync.replicas", "1")), mirror, List.of()))
+                .isEmpty();
+        assertThat(TopicSettings.changes(stricter, mirror, List.of("min.insync.replicas")))
+                .isEmpty();
+    }
+
     private static Config config(Map<String, String> values) {
         return new Config(values.entrySet().stream()
                 .map(entry -> new ConfigEntry(

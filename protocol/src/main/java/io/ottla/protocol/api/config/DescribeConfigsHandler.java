@@ -1,8 +1,10 @@
 package io.ottla.protocol.api.config;
 
 import io.ottla.actors.access.Operation;
+import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.describe.ConfigDescriber;
 import io.ottla.actors.config.describe.DescribedConfig;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
@@ -122,7 +124,13 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
             return ConfigDescriber.loggers(logLevels);
         }
         io.ottla.actors.metadata.ConfigResource stored = ConfigNames.stored(resource);
-        return ConfigDescriber.describe(
-                stored, cluster.image().config(stored), broker.settings().get());
+        MetadataImage image = cluster.image();
+        BrokerSettings settings = broker.settings().get();
+        return image.topics()
+                .topic(resource.name())
+                .filter(topic -> resource.type() == ConfigResource.Type.TOPIC)
+                .map(topic ->
+                        ConfigDescriber.describeTopic(image.config(stored), settings, image, topic.mostReplicas()))
+                .orElseGet(() -> ConfigDescriber.describe(stored, image.config(stored), settings));
     }
 }

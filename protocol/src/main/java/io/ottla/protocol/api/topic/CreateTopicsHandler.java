@@ -5,7 +5,6 @@ import io.ottla.actors.access.Resource;
 import io.ottla.actors.config.describe.ConfigDescriber;
 import io.ottla.actors.controller.Controller.TopicResult;
 import io.ottla.actors.controller.Controller.TopicSummary;
-import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.reply.Reply;
 import io.ottla.protocol.Broker;
 import io.ottla.protocol.api.ApiHandler;
@@ -81,10 +80,8 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
         result.setNumPartitions(topic.partitions())
                 .setReplicationFactor((short) topic.replicationFactor())
                 .setConfigs(
-                        ConfigDescriber.describe(
-                                        ConfigResource.topic(topic.name()),
-                                        own,
-                                        broker.settings().get())
+                        ConfigDescriber.describeTopic(
+                                        own, broker.settings().get(), cluster.image(), topic.replicationFactor())
                                 .stream()
                                 .map(ConfigEntries::created)
                                 .toList());

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param replicas the assigned brokers in the order of preference
  * @param isr the in-sync replicas
- * @param elr the eligible leader replicas: outside the ISR, but with all committed records
+ * @param elr the eligible leader replicas that have not crashed: outside the ISR, but with all committed records
  * @param currentLeader the leader, or {@link PartitionImage#NO_LEADER}
  * @param lastKnownLeader the broker that led last, if the partition has no leader
  * @param incomplete the replicas whose log was lost or that a reassignment is adding, unless they have been in sync since
@@ -32,11 +32,11 @@ record LeaderElection(
         Supplier<LogComparison> logs,
         BiPredicate<Integer, LogHistory> needsMissingStore) {
 
-    /** Why the winner may lead: it is in the ISR or the ELR, it has the last known leader's log, or the election is unclean. */
+    /** Why the winner may lead: it is in the ISR or the ELR, it has won the comparison of logs, or the election is unclean. */
     enum Ground {
         IN_SYNC,
         ELIGIBLE,
-        LAST_KNOWN,
+        COMPARED,
         UNCLEAN
     }
 
@@ -57,25 +57,29 @@ record LeaderElection(
                 .or(() -> first(replicas, isr, active))
                 .map(leader -> new Elected(leader, Ground.IN_SYNC))
                 .or(() -> first(replicas, elr, active).map(leader -> new Elected(leader, Ground.ELIGIBLE)))
-                .or(() -> lastKnown(active))
+                .or(() -> byComparison(active))
                 .or(() -> unclean ? electUncleanly(active.and(fallback)) : Optional.empty());
     }
 
     /**
-     * Elects if the ISR and the ELR are empty, so that no replica is known to have all committed records. The last known leader most likely
-     * has them, but a crash may have cost it the tail of its log. So the election waits for the awaited replicas, and a more complete copy
-     * of that log wins.
+     * Elects among crashed replicas. The last known leader most likely has all committed records, but a crash may have cost it the tail of
+     * its log. So the election waits for the awaited replicas, and a more complete copy of that log wins. If that leader stays away, a
+     * forced log stands in for its log.
      */
-    private Optional<Elected> lastKnown(IntPredicate active) {
-        if (!isr.isEmpty() || !elr.isEmpty()) {
+    private Optional<Elected> byComparison(IntPredicate active) {
+        if (!isr.isEmpty()) {
             return Optional.empty();
         }
         LogComparison known = logs.get();
         List<Integer> candidates = usable(active, known);
-        return candidates.contains(lastKnownLeader) && known.awaited().isEmpty()
-                ? Optional.of(
-                        new Elected(settle(lastKnownLeader, withAllKeys(candidates, known), known), Ground.LAST_KNOWN))
-                : Optional.empty();
+        Optional<Integer> firstChoice = elr.isEmpty() && candidates.contains(lastKnownLeader)
+                ? Optional.of(lastKnownLeader)
+                : known.likeliest(
+                        known.complete().stream().filter(candidates::contains).toList());
+        return firstChoice
+                .filter(unused -> known.awaited().isEmpty())
+                .map(choice ->
+                        new Elected(settle(choice, withAllKeys(candidates, choice, known), known), Ground.COMPARED));
     }
 
     /**
@@ -89,8 +93,9 @@ record LeaderElection(
         if (usable.size() > 1 && usable.stream().anyMatch(known.awaited()::contains)) {
             return Optional.empty();
         }
-        List<Integer> candidates =
-                usable.isEmpty() ? replicas.stream().filter(active::test).toList() : withAllKeys(usable, known);
+        List<Integer> candidates = usable.isEmpty()
+                ? replicas.stream().filter(active::test).toList()
+                : withAllKeys(usable, lastKnownLeader, known);
         List<Integer> whole =
                 candidates.stream().filter(id -> !incomplete.contains(id)).toList();
         List<Integer> best = candidates.stream()
@@ -119,10 +124,10 @@ record LeaderElection(
                 : known.mostComplete(known.likeliest(able).orElse(able.get(0)), able);
     }
 
-    /** Leaves out the unfinished copies of a compacted log that may lack keys. If the last known leader is one, all candidates stay. */
-    private List<Integer> withAllKeys(List<Integer> candidates, LogComparison known) {
+    /** Leaves out the unfinished copies of a compacted log that may lack keys. If the first choice is one, all candidates stay. */
+    private List<Integer> withAllKeys(List<Integer> candidates, int firstChoice, LogComparison known) {
         List<Integer> whole = known.withAllKeys(candidates, id -> !incomplete.contains(id));
-        return candidates.contains(lastKnownLeader) && !whole.contains(lastKnownLeader) ? candidates : whole;
+        return candidates.contains(firstChoice) && !whole.contains(firstChoice) ? candidates : whole;
     }
 
     private List<Integer> usable(IntPredicate active, LogComparison known) {

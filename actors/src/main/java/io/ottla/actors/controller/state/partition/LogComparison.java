@@ -15,6 +15,7 @@ import java.util.function.IntPredicate;
  * @param logs the log of each replica that has reported one
  * @param offline the replicas that have reported that they cannot use their log
  * @param awaited the replicas that an election waits for, because they have not reported or cannot lead yet
+ * @param complete the crashed members of the ELR that have reported a log which no other disproves
  * @param departed the replicas that have left the ISR, the last to leave first
  * @param uncleanEpoch the leader epoch of the last unclean election; 0 without one
  */
@@ -22,14 +23,15 @@ record LogComparison(
         Map<Integer, LogHistory> logs,
         Set<Integer> offline,
         Set<Integer> awaited,
+        List<Integer> complete,
         List<Integer> departed,
         int uncleanEpoch) {
     /** A comparison without reports, which waits for no replica. */
-    static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of(), 0);
+    static final LogComparison NONE = new LogComparison(Map.of(), Set.of(), Set.of(), List.of(), List.of(), 0);
 
     /** A copy of this comparison that waits for no replica. */
     LogComparison atOnce() {
-        return new LogComparison(logs, offline, Set.of(), departed, uncleanEpoch);
+        return new LogComparison(logs, offline, Set.of(), complete, departed, uncleanEpoch);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.ottla.actors.controller.state.partition.LeaderElection.Ground;
 import io.ottla.actors.metadata.MetadataEvent.PartitionChange;
 import io.ottla.actors.metadata.Mover;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TiersImage;
 import io.ottla.limits.Capability;
@@ -33,6 +34,9 @@ public final class PartitionDraft {
 
     /** The replicas that may have lost committed records. They leave both the ISR and the ELR. */
     private final Set<Integer> lackingRecords = new LinkedHashSet<>();
+
+    /** The replicas that have crashed with a forced log since they were in sync. They may be in the ELR. */
+    private final Set<Integer> crashed;
 
     /** The replicas whose log fails in this change. They are not elected. */
     private final Set<Integer> offline = new LinkedHashSet<>();
@@ -89,6 +93,7 @@ public final class PartitionDraft {
         lastKnownLeader = before.hasLeader() ? before.leader() : before.lastKnownLeader();
         unclean = rules.unclean();
         emptied = new LinkedHashSet<>(before.emptied());
+        crashed = new LinkedHashSet<>(before.crashed());
         copies = before.copies();
         mover = before.mover();
         pinned = before.pinned();
@@ -134,6 +139,18 @@ public final class PartitionDraft {
     /** This broker's replica may have lost committed records, as after a crash. It leaves the ISR and the ELR (safety rule M8). */
     public PartitionDraft mayLackRecords(int id) {
         lackingRecords.add(id);
+        return this;
+    }
+
+    /**
+     * This broker has crashed, but had forced each record before it counted for it. Its replica keeps its place in the ELR, and leads only
+     * after a comparison of the logs (safety rule M13). A sole replica needs no such place.
+     */
+    public PartitionDraft crashedWithForcedLog(int id) {
+        if (replicas.size() == 1 || !brokers.read(Capability.DURABLE_ELIGIBILITY)) {
+            return mayLackRecords(id);
+        }
+        crashed.add(id);
         return this;
     }
 
@@ -262,15 +279,15 @@ public final class PartitionDraft {
 
     /**
      * The leader cannot begin to serve because it cannot use the store, so no follower can catch up (safety rule T16). Nothing changes
-     * unless another replica can use the store. Then such a replica of the ISR takes over. If the leader is alone in the ISR and the ELR is
-     * empty, it leaves the ISR, so that an election compares the logs again.
+     * unless another replica can use the store. Then such a replica of the ISR takes over. If the leader is alone in the ISR and the ELR has
+     * no trusted member, it leaves the ISR, so that an election compares the logs again.
      */
     public PartitionDraft leaderNeedsStore() {
         TiersImage tiers = brokers.image().tiers();
         if (tiers.serves(leader) || replicas.stream().noneMatch(id -> mayLead(id) && tiers.serves(id))) {
             return this;
         }
-        return isr.size() == 1 && before.elr().isEmpty() ? mayLackRecords(leader) : ledWithStore();
+        return isr.size() == 1 && before.trustedElr().isEmpty() ? mayLackRecords(leader) : ledWithStore();
     }
 
     /**
@@ -303,7 +320,7 @@ public final class PartitionDraft {
     }
 
     private int minInSync() {
-        return PartitionImage.minInSync(rules.minInSync(), replicas.size() - adding.size());
+        return ReplicaDefaults.minInSync(rules.minInSync(), replicas.size() - adding.size());
     }
 
     /** An operator asks for an unclean election, and accepts that records may be lost. */
@@ -350,7 +367,14 @@ public final class PartitionDraft {
     private void elect() {
         boolean leaderCanStay = isr.contains(leader);
         Optional<Elected> elected = new LeaderElection(
-                        replicas, isr, elr(), leader, formerLeader(), incomplete(), this::logs, this::needsMissingStore)
+                        replicas,
+                        isr,
+                        elr().stream().filter(id -> !crashed.contains(id)).toList(),
+                        leader,
+                        formerLeader(),
+                        incomplete(),
+                        this::logs,
+                        this::needsMissingStore)
                 .elect(this::mayLead, preferred, unclean && !leaderCanStay, id -> asked || !adding.contains(id));
         if (elected.isPresent()) {
             Ground ground = elected.get().ground();
@@ -374,7 +398,7 @@ public final class PartitionDraft {
 
     /** The reported logs for the election. An operator's election does not wait for missing reports. */
     private LogComparison logs() {
-        LogComparison known = rules.logs().of(place(), before, brokers);
+        LogComparison known = rules.logs().of(place(), before, brokers, crashedElr());
         return asked ? known.atOnce() : known;
     }
 
@@ -446,6 +470,12 @@ public final class PartitionDraft {
         return List.copyOf(candidates);
     }
 
+    private List<Integer> crashedElr() {
+        return crashed.isEmpty()
+                ? List.of()
+                : elr().stream().filter(crashed::contains).toList();
+    }
+
     private Optional<PartitionChange> difference() {
         boolean newEpoch = endsEpoch || leader != before.leader() || !replicas.containsAll(before.replicas());
         PartitionChange change = new PartitionChange(
@@ -464,7 +494,8 @@ public final class PartitionDraft {
                 changed(List.copyOf(emptied), before.emptied()),
                 changed(copies, before.copies()),
                 mover.filter(who -> !before.isMovedBy(who) && !(adding.isEmpty() && removing.isEmpty())),
-                changed(pinned, before.pinned()));
+                changed(pinned, before.pinned()),
+                changed(crashedElr(), before.crashed()));
         boolean same = !newEpoch
                 && isr.equals(before.isr())
                 && change.elr().isEmpty()
@@ -475,7 +506,8 @@ public final class PartitionDraft {
                 && change.emptied().isEmpty()
                 && change.copies().isEmpty()
                 && change.mover().isEmpty()
-                && change.pinned().isEmpty();
+                && change.pinned().isEmpty()
+                && change.crashed().isEmpty();
         return same ? Optional.empty() : Optional.of(change);
     }
 

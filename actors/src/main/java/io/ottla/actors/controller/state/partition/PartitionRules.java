@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state.partition;
 
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,7 +10,7 @@ import java.util.function.Function;
 /**
  * The topic settings that govern partition leadership.
  *
- * @param minInSync min.insync.replicas as configured; {@link io.ottla.actors.metadata.PartitionImage#minInSync} clamps it
+ * @param minInSync min.insync.replicas as configured, for {@link ReplicaDefaults#minInSync}
  * @param unclean whether a replica that may lack committed records is elected when there is no other candidate
  * @param logs what elections know of the replicas' logs
  * @param stalls what elections know of stalled brokers and damaged replicas
@@ -33,7 +34,7 @@ public record PartitionRules(int minInSync, boolean unclean, ReportedLogs logs, 
         Map<String, String> own = image.config(ConfigResource.topic(topic));
         Map<String, String> cluster = image.config(ALL_BROKERS);
         return new PartitionRules(
-                find(MIN_IN_SYNC, own, cluster, Integer::valueOf).orElse(minInSync),
+                find(MIN_IN_SYNC, own, cluster, Integer::valueOf).orElse(ReplicaDefaults.atLevel(minInSync, image)),
                 find(UNCLEAN, own, cluster, Boolean::valueOf).orElse(unclean),
                 logs,
                 stalls);

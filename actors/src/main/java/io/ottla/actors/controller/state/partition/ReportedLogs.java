@@ -7,14 +7,17 @@ import io.ottla.actors.metadata.BrokerImage;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.limits.Capability;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What replicas have reported of their logs while their partitions have no leader (safety rule M13). It is not journaled: a new
@@ -31,6 +34,12 @@ public final class ReportedLogs {
      * power may fail again.
      */
     private static final int MAX_ATTEMPTS = 3;
+
+    /**
+     * A complete log divides the wait by this number. The replicas that are missing then add only records which were not committed, such as
+     * those of {@code acks=1}.
+     */
+    private static final int BRIEF_WAIT_DIVISOR = 4;
 
     private final boolean asks;
     private final Map<TopicPlace, Reports> partitions = new HashMap<>();
@@ -53,6 +62,7 @@ public final class ReportedLogs {
 
         long waitsSinceMs;
         boolean overdue;
+        boolean briefWaitIsOver;
 
         Reports(int leaderEpoch) {
             this.leaderEpoch = leaderEpoch;
@@ -64,6 +74,7 @@ public final class ReportedLogs {
                 waitsSinceMs = nowMs;
             }
             overdue = nowMs - waitsSinceMs >= waitMs;
+            briefWaitIsOver = nowMs - waitsSinceMs >= waitMs / BRIEF_WAIT_DIVISOR;
         }
 
         /** Whether this broker is opening the log and has attempts left. Each new process of the broker uses one attempt. */
@@ -84,14 +95,18 @@ public final class ReportedLogs {
         }
 
         /**
-         * Whether the election still waits for this replica. The wait for the last known leader and for the ELR never expires. A member of
-         * the ELR that returns from a crash leaves the ELR; that changes the partition epoch and restarts the wait.
+         * Whether the election still waits for this replica. Without a complete log, the wait for the last known leader and for the ELR
+         * never expires. A member of the ELR that returns from a crash changes the partition epoch, which restarts the wait.
          */
-        boolean waitsFor(int id, PartitionImage partition) {
-            return !overdue
-                    || waitsInEpoch != partition.partitionEpoch()
-                    || id == partition.lastKnownLeader()
-                    || partition.elr().contains(id);
+        boolean waitsFor(int id, PartitionImage partition, boolean hasCompleteLog) {
+            if (waitsInEpoch != partition.partitionEpoch()) {
+                return true;
+            }
+            return hasCompleteLog
+                    ? !briefWaitIsOver
+                    : !overdue
+                            || id == partition.lastKnownLeader()
+                            || partition.elr().contains(id);
         }
     }
 
@@ -191,35 +206,50 @@ public final class ReportedLogs {
                 });
     }
 
-    /** What is known of the logs of a partition that is in this state. */
-    LogComparison of(TopicPlace place, PartitionImage partition, BrokerStates brokers) {
+    /**
+     * What is known of the logs of a partition that is in this state.
+     *
+     * @param crashed the members of the ELR that have crashed with a forced log
+     */
+    LogComparison of(TopicPlace place, PartitionImage partition, BrokerStates brokers, List<Integer> crashed) {
         Reports known = partitions.get(place);
         Reports reports = known != null && known.leaderEpoch == partition.leaderEpoch()
                 ? known
                 : new Reports(partition.leaderEpoch());
         Map<Integer, LogHistory> logs = new HashMap<>();
         Set<Integer> offline = new HashSet<>();
-        Set<Integer> awaited = new HashSet<>();
         for (int id : partition.replicas()) {
             Report report = reports.byBroker.get(id);
-            boolean current = report != null && isRegistered(brokers.image(), id, report.incarnation());
-            if (report != null && current) {
+            if (report != null && isRegistered(brokers.image(), id, report.incarnation())) {
                 report.history().ifPresentOrElse(history -> logs.put(id, history), () -> offline.add(id));
             }
-            if (!(current && brokers.isActive(id))
-                    && reports.waitsFor(id, partition)
+        }
+        List<Integer> complete = crashed.stream()
+                .filter(id -> brokers.isActive(id) && hasAllCommitted(logs.get(id), logs.values()))
+                .toList();
+        Set<Integer> awaited = new HashSet<>();
+        for (int id : partition.replicas()) {
+            if (!((logs.containsKey(id) || offline.contains(id)) && brokers.isActive(id))
+                    && reports.waitsFor(id, partition, !complete.isEmpty())
                     && brokers.image().brokers().containsKey(id)) {
                 awaited.add(id);
             }
         }
         boolean waits = asks && partition.replicas().size() > 1 && areAwaited(brokers);
         return new LogComparison(
-                logs, offline, waits ? awaited : Set.of(), partition.departed(), partition.uncleanEpoch());
+                logs, offline, waits ? awaited : Set.of(), complete, partition.departed(), partition.uncleanEpoch());
+    }
+
+    /** Whether a log has all that any replica knows to be committed. A forced log may not: its volume may be an old snapshot. */
+    private static boolean hasAllCommitted(@Nullable LogHistory log, Collection<LogHistory> witnesses) {
+        return log != null
+                && witnesses.stream()
+                        .noneMatch(witness -> log.endOffset() < witness.highWatermark() || log.contradicts(witness));
     }
 
     /** Whether this replica's process has reported a log, since the partition has had no leader. */
     public boolean hasLog(TopicPlace place, PartitionImage partition, BrokerStates brokers, int id) {
-        return of(place, partition, brokers).logs().containsKey(id);
+        return of(place, partition, brokers, List.of()).logs().containsKey(id);
     }
 
     private static boolean isRegistered(MetadataImage image, int id, UUID incarnation) {
