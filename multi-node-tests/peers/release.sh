@@ -7,6 +7,7 @@ releases=(
   0.1.0=4704f9f02f2c3bed55b41fb6c244cdd7a10da9c0
   0.2.0=0c10b54565f5c002a83b901f64a5d856764c83ee
   0.3.0=f48bf8ef36a8636d3d98b4eefbab38d6ce94df10
+  0.4.0=71b49ba93d737bc3c19722c68a1d33f57f99f7a0
 )
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 out=$1

@@ -11,7 +11,8 @@ public enum Version {
     FIRST_RELEASE("7cf9837", 1),
     SECOND_RELEASE("0.1.0", 2),
     THIRD_RELEASE("0.2.0", 3),
-    FOURTH_RELEASE("0.3.0", 4);
+    FOURTH_RELEASE("0.3.0", 4),
+    FIFTH_RELEASE("0.4.0", 5);
 
     private final String label;
     private final int level;

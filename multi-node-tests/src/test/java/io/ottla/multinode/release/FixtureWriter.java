@@ -65,8 +65,13 @@ public final class FixtureWriter {
             case SECOND_RELEASE -> SecondReleaseIT.write(fresh(release, work));
             case THIRD_RELEASE -> ThirdReleaseIT.write(fresh(release, work));
             case FOURTH_RELEASE -> {
-                FourthReleaseIT.write(fresh(release, work));
-                FourthReleaseIT.writePowerFailure(fresh(release, work));
+                EveryPartData.write(fresh(release, work));
+                EveryPartData.writePowerFailure(fresh(release, work));
+            }
+            case FIFTH_RELEASE -> {
+                EveryPartData.write(fresh(release, work));
+                EveryPartData.writePowerFailure(fresh(release, work));
+                BackupData.write(fresh(release, work));
             }
             default -> throw new IllegalStateException(release + " has no test of its data");
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Instances of Streams 0.3.0 and of today share a group, whichever leads, while a new version of the application comes and goes. */
+/** Instances of Streams 0.4.0 and of today share a group, whichever leads, while a new version of the application comes and goes. */
 @Tag("system")
 @Tag("part:release")
 class StreamsReleaseIT {
@@ -46,19 +46,19 @@ class StreamsReleaseIT {
             folder = peers.folder("application");
             JavaClients.createTopic(bootstrap, "clicks", 6, Map.of());
             JavaClients.createTopic(bootstrap, "counts", 1, Map.of());
-            Programs.compile(PROGRAM, StreamsData.classPath(Version.FOURTH_RELEASE), folder);
+            Programs.compile(PROGRAM, StreamsData.classPath(Version.FIFTH_RELEASE), folder);
 
             // The first static member leads through all its restarts.
             deploy("a", Version.TODAY, false);
             awaitTasks(6);
-            deploy("b", Version.FOURTH_RELEASE, false);
-            deploy("c", Version.FOURTH_RELEASE, false);
+            deploy("b", Version.FIFTH_RELEASE, false);
+            deploy("c", Version.FIFTH_RELEASE, false);
             awaitTasks(2, 2, 2);
             deploy("a", Version.TODAY, true);
             awaitTasks(0, 3, 3);
             deploy("b", Version.TODAY, true);
             awaitTasks(6, 6, 0);
-            deploy("a", Version.FOURTH_RELEASE, false);
+            deploy("a", Version.FIFTH_RELEASE, false);
             awaitTasks(3, 0, 3);
             deploy("b", Version.TODAY, false);
             awaitTasks(2, 2, 2);

@@ -83,7 +83,8 @@ record Upgrade(ClusterOfProcesses cluster, Workload workload, Version release, C
     }
 
     static NodeSettings settings(Version release) {
-        return ReleaseData.enable(NodeSettings.named("upgrade").running(release));
+        return ReleaseData.enable(NodeSettings.named("upgrade").running(release))
+                .with("default.replication.factor", "3");
     }
 
     void rollForthBackAndForth() {

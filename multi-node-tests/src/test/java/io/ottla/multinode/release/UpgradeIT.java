@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes of 0.3.0 are upgraded one by one under load, rolled back, and upgraded for good. */
+/** Three nodes of 0.4.0 are upgraded one by one under load, rolled back, and upgraded for good. */
 @Tag("faults")
 @Tag("part:release")
 class UpgradeIT {
     @Test
     void everyPartGoesOn(@TempDir Path store) throws IOException {
-        Upgrade.withEveryPart(Version.FOURTH_RELEASE, store);
+        Upgrade.withEveryPart(Version.FIFTH_RELEASE, store);
     }
 }
