@@ -74,6 +74,7 @@ enum Act {
     POWER_OFF_AND_KILL(scripted(PowerActs::oneAndKillOthers), Need.DISKS),
     POWER_OFF_AFTER_MOVE(scripted(PowerActs::afterMove), Need.DISKS),
     POWER_OFF_ALL(scripted(PowerActs::all), Need.DISKS),
+    POWER_OFF_ALL_LOSE_ONE(scripted(PowerActs::allAndLoseOne), Need.DISKS, Need.RAISED_LEVEL, Need.EQUAL_NODES),
 
     STOP_STORE(scripted(StoreActs::stop), Need.STORE),
     CUT_STORE(scripted(StoreActs::cut), Need.STORE, Need.NETWORK, Need.RAISED_LEVEL),

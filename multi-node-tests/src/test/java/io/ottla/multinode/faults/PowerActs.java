@@ -1,13 +1,14 @@
 package io.ottla.multinode.faults;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.ottla.multinode.harness.FaultyDisk;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Random;
 
 /** Machines lose power, and with it what their nodes have not fsynced. */
 final class PowerActs {
-    private static final ClusterSetting FLUSH = new ClusterSetting("log.flush.interval.messages", "1");
-
     private PowerActs() {}
 
     /** The other replicas have what it loses. */
@@ -38,16 +39,31 @@ final class PowerActs {
         moved.assertKept();
     }
 
-    /** Only what is fsynced before its acknowledgement outlasts this, so the operator has asked for that some time before. */
+    /** Only what is fsynced before its acknowledgement outlasts this. */
     static void all(Scene scene, int victim) {
-        FLUSH.set(scene);
-        scene.watch().awaitProgress();
-        scene.cluster().nodes().forEach(node -> FaultyDisk.writeBack(node.data()));
+        blackOut(scene);
+        scene.start(scene.nodes());
+    }
+
+    /** The victim stays away, and the others serve without an operator (safety rule M13). */
+    static void allAndLoseOne(Scene scene, int victim) {
+        for (int node : scene.nodes()) {
+            Path list = scene.node(node).data().resolve("quorum/unforced-topics");
+            scene.watch()
+                    .await(
+                            "node " + node + " to have forced the logs that it found at its start",
+                            () -> assertThat(list).content().hasLineCount(2));
+        }
+        blackOut(scene);
+        scene.start(scene.others(victim));
+        scene.goOnWithout(victim);
+        scene.start(victim);
+    }
+
+    private static void blackOut(Scene scene) {
         scene.watch().awaitProgress();
         scene.shuffled(scene.nodes()).forEach(scene::kill);
         scene.nodes().forEach(node -> losePower(scene, node));
-        scene.start(scene.nodes());
-        FLUSH.delete(scene);
     }
 
     private static void losePower(Scene scene, int node) {

@@ -118,7 +118,10 @@ final class Stage implements AutoCloseable {
             settings = settings.with(BACKUP);
         }
         if (plan.has(Act.UPGRADE)) {
-            settings = settings.running(Version.lastRelease());
+            // The loads rely on the defaults, which this release and its level lack.
+            settings = settings.running(Version.lastRelease())
+                    .with("default.replication.factor", "3")
+                    .with("min.insync.replicas", "2");
             lacks.put(Act.Need.RAISED_LEVEL, "the level is not raised yet");
         }
         if (Loads.ON_UNEQUAL_NODES.stream().anyMatch(plan::has)) {

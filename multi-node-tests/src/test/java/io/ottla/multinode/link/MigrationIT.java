@@ -109,7 +109,8 @@ class MigrationIT {
         page.run("./ottla quota set --user billing producer_byte_rate=1048576 --bootstrap $KAFKA");
         page.run("./ottla acl add --user ops --cluster --operation alter --bootstrap $KAFKA");
         page.run("./ottla acl add --user billing --topic orders --group billing --consumer --bootstrap $KAFKA");
-        JavaClients.createTopic(kafka, ORDERS.topic(), 1, Map.of("retention.ms", "864000000"));
+        JavaClients.createTopic(
+                kafka, ORDERS.topic(), 1, Map.of("retention.ms", "864000000", "min.insync.replicas", "2"));
         writeOrders(kafka);
         bill(kafka, 500);
 

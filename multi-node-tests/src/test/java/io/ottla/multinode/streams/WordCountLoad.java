@@ -43,8 +43,7 @@ public final class WordCountLoad implements Load {
     /** Creates the topics, and starts the application. The topic has its lines. */
     public static WordCountLoad start(String topic, Workload.Traffic traffic) {
         for (String name : List.of(topic, topic + "-counts")) {
-            JavaClients.createTopic(
-                    traffic.bootstrap(), new NewTopic(name, 3, (short) 3).configs(Map.of("min.insync.replicas", "2")));
+            JavaClients.createTopic(traffic.bootstrap(), new NewTopic(name, 3, (short) 3));
         }
         return new WordCountLoad(topic, traffic, Map.of());
     }

@@ -22,6 +22,8 @@ final class Brokers implements AutoCloseable {
     /** Background work looks for something to do often, but finds nothing until an operation changes a topic's settings. */
     private static final Map<String, String> SETTINGS = Map.ofEntries(
             Map.entry("auto.create.topics.enable", "false"),
+            Map.entry("default.replication.factor", "1"),
+            Map.entry("log.flush.interval.messages", String.valueOf(Long.MAX_VALUE)),
             Map.entry("log.initial.task.delay.ms", "0"),
             Map.entry("log.retention.check.interval.ms", "50"),
             Map.entry("log.cleaner.backoff.ms", "50"),

@@ -48,7 +48,7 @@ public final class BalancerLoad implements Load {
         topic = name + Wholeness.OF_TWO_REPLICAS;
         nodes = cluster.nodes().size();
         // Two faults at once reach both replicas, and one of them may be a power failure.
-        Map<String, String> settings = Map.of("min.insync.replicas", "1", "flush.messages", "1");
+        Map<String, String> settings = Map.of("min.insync.replicas", "1");
         JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, PARTITIONS, (short) 2).configs(settings));
         try (Producer<String, String> producer = JavaClients.producer(cluster.bootstrap(), Map.of())) {
             numbers()

@@ -17,8 +17,6 @@ public final class Expiring implements SteadyWriter.Source {
     private static final Map<String, String> CONFIGS = Map.of(
             "cleanup.policy",
             "delete",
-            "min.insync.replicas",
-            "2",
             "internal.segment.bytes",
             String.valueOf(SEGMENT_BYTES),
             "retention.bytes",

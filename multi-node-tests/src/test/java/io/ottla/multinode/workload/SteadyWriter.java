@@ -47,7 +47,7 @@ final class SteadyWriter {
     /** Makes the topic, of one partition with three copies, and begins. */
     static SteadyWriter start(Workload.Traffic traffic, String topic, Map<String, String> configs, Source source) {
         try (Admin admin = JavaClients.admin(traffic.bootstrap())) {
-            NewTopic wanted = new NewTopic(topic, Optional.of(1), Optional.of((short) 3)).configs(configs);
+            NewTopic wanted = new NewTopic(topic, Optional.of(1), Optional.empty()).configs(configs);
             JavaClients.get(admin.createTopics(List.of(wanted)).all());
         }
         SteadyWriter writer = new SteadyWriter(traffic, source);

@@ -30,7 +30,6 @@ public final class Upserts implements Load, SteadyWriter.Source {
     private static final int EVERY_NTH_IS_A_DELETION = 7;
     private static final Map<String, String> CONFIGS = Map.of(
             "cleanup.policy", "compact",
-            "min.insync.replicas", "2",
             "internal.segment.bytes", "262144",
             "min.cleanable.dirty.ratio", "0.2",
             "delete.retention.ms", "5000");

@@ -98,19 +98,19 @@ public final class Workload implements Load {
 
     /** The same with other traffic. */
     public static Workload replicated(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
-        create(cluster.bootstrap(), topic, partitions, 3, 2);
+        create(cluster.bootstrap(), topic, partitions, Optional.empty());
         return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
     }
 
     /** Like {@link #replicated}, and tiered with rounds all the time. The replicas' files are not compared, because they come and go. */
     public static Workload tiered(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
         Map<String, String> settings = Map.of(
-                "min.insync.replicas", "2",
                 "remote.storage.enable", "true",
                 "local.retention.bytes", "1",
                 "file.delete.delay.ms", "1000",
                 "ottla.tier.roll.ms", String.valueOf(Math.max(300, 100 * traffic.slowdown())));
-        JavaClients.createTopic(cluster.bootstrap(), new NewTopic(topic, partitions, (short) 3).configs(settings));
+        JavaClients.createTopic(
+                cluster.bootstrap(), new NewTopic(topic, Optional.of(partitions), Optional.empty()).configs(settings));
         Workload workload = begin(traffic, topic, partitions, Optional.empty());
         workload.tiered = true;
         return workload;
@@ -133,13 +133,13 @@ public final class Workload implements Load {
 
     /** Creates the topic with the default number of copies, which it gets as nodes join, and begins. */
     public static Workload growing(ClusterOfProcesses cluster, String topic, int partitions, Traffic traffic) {
-        create(cluster.bootstrap(), topic, partitions, -1, 2);
+        create(cluster.bootstrap(), topic, partitions, Optional.empty());
         return begin(traffic, topic, partitions, Optional.of(new ReplicaLogs(cluster)));
     }
 
     /** Creates the topic with one copy, and begins. */
     public static Workload single(String bootstrap, String topic, int partitions) {
-        create(bootstrap, topic, partitions, 1, 1);
+        create(bootstrap, topic, partitions, Optional.of((short) 1));
         // Apache Kafka refuses a batch until it leads, accepts the next, and then never takes the first.
         Awaitility.await("leaders of " + topic)
                 .atMost(PROGRESS_WITHIN)
@@ -335,10 +335,9 @@ public final class Workload implements Load {
     }
 
     /** Small segments, so that faults meet rolls too. */
-    private static void create(String bootstrap, String topic, int partitions, int copies, int minInSync) {
-        NewTopic wanted = new NewTopic(topic, Optional.of(partitions), Optional.of((short) copies))
-                .configs(Map.of(
-                        "min.insync.replicas", String.valueOf(minInSync), "segment.bytes", String.valueOf(1 << 20)));
+    private static void create(String bootstrap, String topic, int partitions, Optional<Short> copies) {
+        NewTopic wanted = new NewTopic(topic, Optional.of(partitions), copies)
+                .configs(Map.of("segment.bytes", String.valueOf(1 << 20)));
         JavaClients.createTopic(bootstrap, wanted);
     }
 }
