@@ -1,17 +1,18 @@
 /*
  * Makes a node's fsyncs as slow as those of a cloud volume, while the file that SLOW_FSYNC names exists. The benchmark
- * "durable" preloads it. An fsync takes at least 1 ms, and at most 3,000 begin in a second.
+ * "durable" preloads it. An fsync takes at least 1 ms for each byte of that file, and at most 3,000 begin in a second.
  */
 #define _GNU_SOURCE
 #include <errno.h>
 #include <stdatomic.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
-static const int64_t SECOND = 1000000000, LATENCY = 1000000, PER_SECOND = 3000;
+static const int64_t SECOND = 1000000000, MILLISECOND = 1000000, PER_SECOND = 3000;
 
 static _Atomic int64_t next_turn;
 
@@ -32,10 +33,11 @@ static int64_t take_turn(void) {
 
 static int slowly(long call, int fd) {
     const char *flag = getenv("SLOW_FSYNC");
-    if (flag == NULL || access(flag, F_OK) != 0) {
+    struct stat file;
+    if (flag == NULL || stat(flag, &file) != 0) {
         return syscall(call, fd);
     }
-    int64_t due = take_turn() + LATENCY;
+    int64_t due = take_turn() + file.st_size * MILLISECOND;
     if (syscall(call, fd) != 0) {
         return -1;
     }

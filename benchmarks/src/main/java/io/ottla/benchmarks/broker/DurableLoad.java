@@ -8,13 +8,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /** The {@link KeyedLoad} on one node that acknowledges only what its disk has, beside a peer that does not wait for its disk. */
 public final class DurableLoad {
     private static final String USUAL = "48-partitions";
     private static final String WITHOUT_FSYNC = "without-fsync";
-    private static final String SLOW_DISK = "slow-disk";
+
+    /** A workload's partitions, and the milliseconds of an fsync if the disk is slowed. */
+    private static final Pattern NAME = Pattern.compile("(\\d+)-(?:(\\d+)-ms|.*)");
 
     private final Run run;
     private final Path program;
@@ -30,17 +34,18 @@ public final class DurableLoad {
         List<String> workloads = run.workloads(
                 USUAL,
                 "48-" + WITHOUT_FSYNC,
-                "48-" + SLOW_DISK,
+                "48-2-ms",
+                "48-20-ms",
+                "500-20-ms",
                 "1000-partitions",
-                "1000-" + WITHOUT_FSYNC,
-                "1000-" + SLOW_DISK);
+                "1000-" + WITHOUT_FSYNC);
         DurableLoad load = new DurableLoad(run);
         if (workloads.contains(USUAL)) {
             try (Cluster peer = run.cluster(run.peerBroker(), 1).start()) {
                 load.measure(peer, USUAL);
             }
         }
-        try (Cluster ottla = run.cluster(Run.OTTLA, 1, "log.flush.interval.messages=1")
+        try (Cluster ottla = run.cluster(Run.OTTLA, 1)
                 .withVariable("LD_PRELOAD", load.compileSlowDisk().toString())
                 .withVariable("SLOW_FSYNC", load.slowFlag.toString())
                 .start()) {
@@ -58,13 +63,14 @@ public final class DurableLoad {
     }
 
     private void measure(Cluster cluster, String workload) throws Exception {
-        NewTopic topic = Clients.topic(workload, workload.startsWith("1000") ? 1_000 : KeyedLoad.PARTITIONS, 1);
+        MatchResult name = NAME.matcher(workload).results().findFirst().orElseThrow();
+        NewTopic topic = Clients.topic(workload, Integer.parseInt(name.group(1)), 1);
         if (workload.endsWith(WITHOUT_FSYNC)) {
             topic.configs().put("flush.messages", String.valueOf(Long.MAX_VALUE));
         }
         cluster.clients().create(topic);
-        if (workload.endsWith(SLOW_DISK)) {
-            Files.createFile(slowFlag);
+        if (name.group(2) != null) {
+            Files.write(slowFlag, new byte[Integer.parseInt(name.group(2))]);
         }
         try (KeyedClient client =
                 new KeyedClient(run, program, cluster.clients().bootstrap(), workload)) {
