@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * A test, or a class of tests, that takes a fresh {@link OttlaCluster} as a parameter.
  *
  * <pre>{@code
- * @OttlaTest(brokers = 3, settings = "num.partitions=3")
+ * @OttlaTest(brokers = 3, settings = "auto.create.topics.enable=false")
  * class OrdersTest {
  *     @Test
  *     void countsOrders(OttlaCluster cluster) { ... }
