@@ -7,6 +7,7 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;
+import io.ottla.coordinators.group.LogStarts;
 import io.ottla.coordinators.group.StateJobRunner;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStateTopic;
@@ -14,7 +15,13 @@ import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
 import io.ottla.limits.HeapAccount;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
 
 /** The coordinators of one node. They start and stop with the leadership of the partitions that hold their state. */
@@ -35,7 +42,8 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                 node.metadata(),
                 context.diskReads(),
                 context.clock(),
-                jobs::run);
+                jobs::run,
+                logStarts(context, remoteShares));
         Warnings.of(node.system()).add(groups.unready());
         ShardReturn.start(context, HeapAccount.OF_PROCESS);
         TransactionMarkers markers = new TransactionMarkers(
@@ -57,6 +65,28 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
                         context.diskReads(),
                         context.clock()),
                 shares);
+    }
+
+    private static LogStarts logStarts(CoordinationContext context, RemoteShares remote) {
+        OutboundContext node = context.node();
+        return new LogStarts(
+                node.metadata(),
+                HeapAccount.OF_PROCESS,
+                (leader, partitions) -> leader == node.nodeId()
+                        ? CompletableFuture.completedFuture(logStartsHere(context, partitions))
+                        : remote.logStarts(leader, partitions),
+                task -> node.system()
+                        .scheduler()
+                        .scheduleOnce(Duration.ofSeconds(1), task, node.system().executionContext()));
+    }
+
+    private static Map<TopicPartition, Long> logStartsHere(
+            CoordinationContext context, Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        partitions.forEach(partition -> Optional.ofNullable(context.partitions().find(partition))
+                .map(PartitionHandle::leadingView)
+                .ifPresent(view -> starts.put(partition, view.log().logStartOffset())));
+        return starts;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupListing;
+import io.ottla.coordinators.group.state.OlderOffsets;
 import io.ottla.coordinators.group.state.SeparateContexts;
 import io.ottla.coordinators.group.state.share.StateJob;
 import io.ottla.coordinators.runtime.Coordinators;
@@ -44,6 +45,7 @@ public final class GroupCoordinators {
      *
      * @param diskReads gives the threads that replay a partition's log
      * @param stateJobs runs a share group's job, and gives its end to the consumer
+     * @param older which offsets stay beyond the default retention
      */
     public GroupCoordinators(
             ActorSystem<?> system,
@@ -52,7 +54,8 @@ public final class GroupCoordinators {
             MetadataCache metadata,
             Function<PartitionHandle, Executor> diskReads,
             ClusterClock clock,
-            BiConsumer<StateJob, Consumer<GroupCommand>> stateJobs) {
+            BiConsumer<StateJob, Consumer<GroupCommand>> stateJobs,
+            OlderOffsets older) {
         ConsumerSurroundings surroundings = new ConsumerSurroundings(settings, metadata);
         SeparateContexts others = new SeparateSurroundings(surroundings, job -> stateJobs.accept(job, this::tell));
         TopicBatchLimit batchLimit = new TopicBatchLimit(Topic.GROUP_METADATA_TOPIC_NAME, settings, metadata);
@@ -61,7 +64,7 @@ public final class GroupCoordinators {
                 "group-coordinators",
                 nodeId,
                 Topic.GROUP_METADATA_TOPIC_NAME,
-                leaderEpoch -> GroupKind.from(settings.get(), surroundings, others, rebalances, batchLimit),
+                leaderEpoch -> GroupKind.from(settings.get(), surroundings, others, rebalances, batchLimit, older),
                 metadata,
                 diskReads,
                 clock);

@@ -7,6 +7,7 @@ import io.ottla.coordinators.group.state.Group;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupLimits;
 import io.ottla.coordinators.group.state.GroupRecord;
+import io.ottla.coordinators.group.state.OlderOffsets;
 import io.ottla.coordinators.group.state.SeparateContexts;
 import io.ottla.coordinators.runtime.CoordinatorKind;
 import io.ottla.coordinators.runtime.EntityJournal;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param batchLimit the largest batch the offsets topic takes now, in bytes
  * @param writeTimeout how long somebody waits for a write (offsets.commit.timeout.ms)
  * @param expiryInterval how often expired offsets are looked for (offsets.retention.check.interval.ms)
+ * @param older which offsets stay beyond their retention
  */
 record GroupKind(
         GroupLimits limits,
@@ -37,14 +39,16 @@ record GroupKind(
         RebalanceCounts rebalances,
         IntSupplier batchLimit,
         Duration writeTimeout,
-        Duration expiryInterval)
+        Duration expiryInterval,
+        OlderOffsets older)
         implements CoordinatorKind {
     static GroupKind from(
             BrokerSettings settings,
             ConsumerSurroundings surroundings,
             SeparateContexts others,
             RebalanceCounts rebalances,
-            IntSupplier batchLimit) {
+            IntSupplier batchLimit,
+            OlderOffsets older) {
         GroupLimits limits = new GroupLimits(
                 settings.getInt("group.min.session.timeout.ms"),
                 settings.getInt("group.max.session.timeout.ms"),
@@ -60,7 +64,8 @@ record GroupKind(
                 rebalances,
                 batchLimit,
                 Duration.ofMillis(settings.getInt("offsets.commit.timeout.ms")),
-                Duration.ofMillis(settings.getLong("offsets.retention.check.interval.ms")));
+                Duration.ofMillis(settings.getLong("offsets.retention.check.interval.ms")),
+                settings.isSet("offsets.retention.minutes") ? OlderOffsets.EXPIRE : older);
     }
 
     @Override
@@ -71,6 +76,11 @@ record GroupKind(
     @Override
     public HeapShare share() {
         return HeapShare.GROUPS;
+    }
+
+    @Override
+    public boolean keepsExpired() {
+        return !older.equals(OlderOffsets.EXPIRE);
     }
 
     @Override
@@ -90,7 +100,7 @@ record GroupKind(
 
     @Override
     public CoordinatorCommand expire(String id) {
-        return new GroupCommand.Expire(id);
+        return new GroupCommand.Expire(id, older);
     }
 
     @Override

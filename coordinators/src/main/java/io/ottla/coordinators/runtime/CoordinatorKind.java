@@ -24,6 +24,11 @@ public interface CoordinatorKind {
         return false;
     }
 
+    /** Whether its entities keep what has expired until the heap is under pressure. */
+    default boolean keepsExpired() {
+        return false;
+    }
+
     /** How long somebody waits for a write before being told to try again. */
     Duration writeTimeout();
 

@@ -91,6 +91,11 @@ final class CoordinatorShard {
     /** An append was answered, either of some writes or of the end of a transaction. */
     record Appended(List<Write> writes, Optional<EndTransaction> end, AppendReply reply) implements Command {}
 
+    /** Looks for what has expired, if the heap is under pressure. */
+    enum Relieve implements Command {
+        INSTANCE
+    }
+
     /** Looks for what has expired. */
     enum Expire implements Command {
         INSTANCE

@@ -67,6 +67,10 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
         held.handOver(shard::execute);
         timers.startTimerWithFixedDelay(
                 CoordinatorShard.Expire.INSTANCE, term.kind().expiryInterval());
+        if (term.kind().keepsExpired()) {
+            timers.startTimerWithFixedDelay(
+                    CoordinatorShard.Relieve.INSTANCE, Duration.ofMillis(EXPIRE_WHILE_CROWDED_MS));
+        }
         if (term.kind().expiresOnLoad() || term.tally().account().isCrowded()) {
             timers.startSingleTimer("first expiry", CoordinatorShard.Expire.INSTANCE, FIRST_EXPIRY);
         }
@@ -94,6 +98,7 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
                 .onMessage(CoordinatorShard.SweepOn.class, this::onSweepOn)
                 .onMessage(CoordinatorShard.ListEntities.class, this::onListEntities)
                 .onMessage(CoordinatorShard.Expire.class, this::onExpire)
+                .onMessage(CoordinatorShard.Relieve.class, this::onRelieve)
                 .onMessage(CoordinatorShard.TellAll.class, this::onTellAll)
                 .onMessage(CoordinatorShard.EndTransaction.class, this::onEndTransaction)
                 .onMessage(CoordinatorShard.Resign.class, resign -> resign())
@@ -210,6 +215,10 @@ final class ServingShard extends AbstractBehavior<CoordinatorShard.Command> {
         expiredAtMs = term.moments().now().steadyMs();
         entities.tellAll(expire);
         return this;
+    }
+
+    private Behavior<CoordinatorShard.Command> onRelieve(CoordinatorShard.Relieve due) {
+        return term.tally().account().pressure() > 0 ? onExpire(CoordinatorShard.Expire.INSTANCE) : this;
     }
 
     private Behavior<CoordinatorShard.Command> onTellAll(CoordinatorShard.TellAll tellAll) {

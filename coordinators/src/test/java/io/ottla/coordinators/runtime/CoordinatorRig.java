@@ -26,6 +26,7 @@ import io.ottla.coordinators.group.state.FetchedOffsets;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.OffsetToCommit;
 import io.ottla.coordinators.group.state.OffsetsAnswer;
+import io.ottla.coordinators.group.state.OlderOffsets;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
@@ -73,7 +74,8 @@ final class CoordinatorRig implements AutoCloseable {
                 metadata,
                 handle -> ForkJoinPool.commonPool(),
                 new ClusterClock(Clock.systemUTC(), Uptime::ms),
-                (job, group) -> {});
+                (job, group) -> {},
+                OlderOffsets.EXPIRE);
         directory = LogDirectory.open(Disk.real(), folder, LogDirectoryOptions.DEFAULT);
         partition = new PartitionHandle(new TopicIdPartition(id, new TopicPartition(TOPIC, 0)));
         ActorRef<Partition.Command> replica = kit.spawn(PartitionActor.create(

@@ -31,13 +31,22 @@ public final class RemoteHighWatermarks {
 
     /** The high watermarks of those partitions that the node leads. Fails if the node is unreachable. */
     public CompletionStage<Map<TopicPartition, Long>> read(int node, Set<TopicPartition> partitions) {
+        return read(node, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
+    }
+
+    /** The same for the offsets at which their logs begin. */
+    CompletionStage<Map<TopicPartition, Long>> logStarts(int node, Set<TopicPartition> partitions) {
+        return read(node, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+    }
+
+    private CompletionStage<Map<TopicPartition, Long>> read(int node, Set<TopicPartition> partitions, long timestamp) {
         Map<String, ListOffsetsTopic> topics = new HashMap<>();
         for (TopicPartition partition : partitions) {
             topics.computeIfAbsent(partition.topic(), name -> new ListOffsetsTopic().setName(name))
                     .partitions()
                     .add(new ListOffsetsPartition()
                             .setPartitionIndex(partition.partition())
-                            .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP));
+                            .setTimestamp(timestamp));
         }
         ListOffsetsRequestData request = new ListOffsetsRequestData()
                 .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)

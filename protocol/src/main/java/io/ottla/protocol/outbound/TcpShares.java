@@ -254,4 +254,9 @@ final class TcpShares implements RemoteShares {
     public CompletionStage<Map<TopicPartition, Long>> highWatermarks(int node, Set<TopicPartition> partitions) {
         return highWatermarks.read(node, partitions);
     }
+
+    @Override
+    public CompletionStage<Map<TopicPartition, Long>> logStarts(int node, Set<TopicPartition> partitions) {
+        return highWatermarks.logStarts(node, partitions);
+    }
 }

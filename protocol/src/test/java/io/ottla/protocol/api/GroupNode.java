@@ -11,6 +11,7 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.time.ClusterClock;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.group.GroupCoordinators;
+import io.ottla.coordinators.group.state.OlderOffsets;
 import io.ottla.coordinators.transaction.RemoteTransactions;
 import io.ottla.coordinators.transaction.TransactionCoordinators;
 import io.ottla.coordinators.transaction.TransactionMarkers;
@@ -69,7 +70,8 @@ public final class GroupNode implements AutoCloseable {
                 without.metadata(),
                 handle -> ForkJoinPool.commonPool(),
                 new ClusterClock(without.clock(), Uptime::ms),
-                (job, group) -> {});
+                (job, group) -> {},
+                OlderOffsets.EXPIRE);
         TransactionCoordinators transactions = TransactionCoordinators.create(
                 system,
                 without.nodeId(),

@@ -50,7 +50,7 @@ record GroupQuery(String group, CompletionStage<OptionalInt> members, Completion
                     described.thenCompose(found -> startOffsets(broker, group, found)));
         }
         CompletableFuture<FetchedOffsets> offsets = new CompletableFuture<>();
-        broker.groups().tell(new GroupCommand.FetchOffsets(group, Optional.empty(), false, offsets::complete));
+        broker.groups().tell(new GroupCommand.FetchOffsetsInUse(group, offsets::complete));
         CompletableFuture<OptionalInt> members = new CompletableFuture<>();
         broker.groups()
                 .tell(

@@ -398,6 +398,10 @@ public final class Group implements Entity {
         return offsetRequests().fetch(fetch, members());
     }
 
+    Outcome fetchInUse(GroupCommand.FetchOffsetsInUse fetch, Moment now) {
+        return offsetRequests().fetchInUse(fetch, members(), now);
+    }
+
     Outcome deleteOffsets(GroupCommand.DeleteOffsets delete) {
         return offsetRequests().delete(delete, members());
     }
@@ -413,11 +417,11 @@ public final class Group implements Entity {
         return Outcome.answer(delete.reply(), state.equals(DEAD) ? Errors.GROUP_ID_NOT_FOUND : Errors.NON_EMPTY_GROUP);
     }
 
-    Outcome expire(Moment now) {
+    Outcome expire(OlderOffsets older, Moment now) {
         if (separate.stored() instanceof ShareMembership shares) {
             return shares.jobs.forgetDeletedTopics();
         }
-        return offsetRequests().expire(members(), state().equals(EMPTY), now);
+        return offsetRequests().expire(members(), state().equals(EMPTY), older, now);
     }
 
     Outcome forgetTopics(GroupCommand.ForgetTopics forget) {

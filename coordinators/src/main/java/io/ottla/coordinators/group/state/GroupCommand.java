@@ -28,6 +28,7 @@ public sealed interface GroupCommand extends CoordinatorCommand
                 GroupCommand.DeleteOffsets,
                 GroupCommand.Describe,
                 GroupCommand.Delete,
+                GroupCommand.FetchOffsetsInUse,
                 GroupCommand.Expire,
                 GroupCommand.ForgetTopics {
     /** The group it is for. */
@@ -290,8 +291,31 @@ public sealed interface GroupCommand extends CoordinatorCommand
         }
     }
 
+    /** Asks for the offsets that are watched. One that has outlasted its retention is nobody's lag. */
+    record FetchOffsetsInUse(String groupId, Reply<FetchedOffsets> reply) implements GroupCommand {
+        @Override
+        public void refuse(Errors error) {
+            reply.complete(FetchedOffsets.failed(error));
+        }
+
+        @Override
+        public Outcome decideIn(Group group, Moment now) {
+            return group.fetchInUse(this, now);
+        }
+
+        @Override
+        public CommandOrdering pace() {
+            return CommandOrdering.ALONE_IF_IT_WRITES;
+        }
+
+        @Override
+        public boolean mostlyReads() {
+            return true;
+        }
+    }
+
     /** Forgets offsets past their retention, and the group when nothing is left of it (KIP-211). */
-    record Expire(String groupId) implements GroupCommand {
+    record Expire(String groupId, OlderOffsets older) implements GroupCommand {
         @Override
         public void refuse(Errors error) {
             // Nobody waits for it, and the next round tries again.
@@ -304,7 +328,7 @@ public sealed interface GroupCommand extends CoordinatorCommand
 
         @Override
         public Outcome decideIn(Group group, Moment now) {
-            return group.expire(now);
+            return group.expire(older, now);
         }
 
         @Override

@@ -79,12 +79,23 @@ final class OffsetRequests {
             return Outcome.answer(fetch.reply(), FetchedOffsets.failed(error));
         }
         Set<TopicPartition> unstable = fetch.stable() ? offsets.unstable(fetch.partitions()) : Set.of();
+        return Outcome.answer(fetch.reply(), new FetchedOffsets(Errors.NONE, find(fetch.partitions()), unstable));
+    }
+
+    /** The offsets whose retention is not over. */
+    Outcome fetchInUse(GroupCommand.FetchOffsetsInUse fetch, GroupMembership members, Moment now) {
+        OffsetRetention retention = new OffsetRetention(members, limits.offsetsRetentionMs());
+        Map<TopicPartition, CommittedOffset> found = find(Optional.empty());
+        found.entrySet().removeIf(one -> retention.isOver(one.getKey().topic(), one.getValue(), now.expiryMs()));
+        return Outcome.answer(fetch.reply(), new FetchedOffsets(Errors.NONE, found));
+    }
+
+    private Map<TopicPartition, CommittedOffset> find(Optional<List<TopicPartition>> partitions) {
         TopicsView now = topics.get();
-        Map<TopicPartition, CommittedOffset> found = offsets.find(
-                fetch.partitions(),
+        return offsets.find(
+                partitions,
                 (partition, offset) -> !hasUnknownTopicId(offset, now)
                         || now.topic(partition.topic()).isEmpty());
-        return Outcome.answer(fetch.reply(), new FetchedOffsets(Errors.NONE, found, unstable));
     }
 
     Outcome delete(GroupCommand.DeleteOffsets delete, GroupMembership members) {
@@ -115,13 +126,15 @@ final class OffsetRequests {
     }
 
     /** Forgets what nobody needs any more, and an empty group with the last of it. */
-    Outcome expire(GroupMembership members, boolean empty, Moment now) {
+    Outcome expire(GroupMembership members, boolean empty, OlderOffsets older, Moment now) {
         OffsetRetention retention = new OffsetRetention(members, limits.offsetsRetentionMs());
         TopicsView present = topics.get();
         Set<TopicPartition> unstable = offsets.unstable(Optional.empty());
-        List<TopicPartition> expired = offsets.which((partition, offset) -> (hasUnknownTopicId(offset, present)
-                        && now.wallMs() - offset.commitTimestampMs() >= METADATA_LAG_MS)
-                || (!unstable.contains(partition) && retention.isOver(partition.topic(), offset, now.expiryMs())));
+        List<TopicPartition> expired = offsets.which((partition, offset) ->
+                (hasUnknownTopicId(offset, present) && now.wallMs() - offset.commitTimestampMs() >= METADATA_LAG_MS)
+                        || (!unstable.contains(partition)
+                                && retention.isOver(partition.topic(), offset, now.expiryMs())
+                                && !OffsetRetention.outlasts(partition, offset, present, older)));
         Outcome.Builder out = new Outcome.Builder();
         expired.forEach(partition -> forget(partition, out));
         if (empty && expired.size() == offsets.partitions().size()) {

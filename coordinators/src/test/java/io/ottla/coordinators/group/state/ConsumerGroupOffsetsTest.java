@@ -89,19 +89,19 @@ class ConsumerGroupOffsetsTest {
             group.pass(40_000);
             group.beat(beating("a", 2, Optional.empty()));
         }
-        group.tell(new GroupCommand.Expire(TestGroup.ID));
+        group.tell(new GroupCommand.Expire(TestGroup.ID, OlderOffsets.EXPIRE));
         assertThat(group.offsets()).containsOnlyKeys(new TopicPartition("orders", 0));
 
         group.beat(ask("a", -1, -1, Optional.empty(), Optional.empty()));
         group.failOver();
         group.pass(TestGroup.LIMITS.offsetsRetentionMs() - 1);
-        group.tell(new GroupCommand.Expire(TestGroup.ID));
+        group.tell(new GroupCommand.Expire(TestGroup.ID, OlderOffsets.EXPIRE));
         assertThat(group.offsets())
                 .as("an old commit of a group that has just been left")
                 .hasSize(1);
 
         group.pass(1);
-        group.tell(new GroupCommand.Expire(TestGroup.ID));
+        group.tell(new GroupCommand.Expire(TestGroup.ID, OlderOffsets.EXPIRE));
         assertThat(group.offsets()).isEmpty();
         assertThat(group.group.isVacant()).isTrue();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -195,6 +196,79 @@ class GroupOffsetsTest {
     }
 
     @Test
+    void anOlderOffsetStaysWhileTheLogHasItsRecordOrEndsThere() {
+        group.commit("", -1, offset("orders", 0, 5));
+        group.pass(100 * RETENTION_MS);
+
+        for (OptionalLong start : List.of(OptionalLong.empty(), OptionalLong.of(0), OptionalLong.of(5))) {
+            expire(new Logs(true, start));
+            assertThat(group.offsets()).containsOnlyKeys(ORDERS);
+        }
+        expire(new Logs(true, OptionalLong.of(6)));
+
+        assertThat(group.offsets()).isEmpty();
+        assertThat(group.group.isVacant()).isTrue();
+    }
+
+    @Test
+    void aShortHeapTakesOnlyOlderOffsetsAndSoDoesALogsStart() {
+        group.commit("", -1, offset("orders", 1, 5));
+        group.pass(1);
+        group.commit("", -1, offset("orders", 0, 5));
+        group.pass(RETENTION_MS - 1);
+
+        expire(new Logs(false, OptionalLong.of(0)));
+        expire(new Logs(true, OptionalLong.of(6)));
+
+        assertThat(group.offsets()).containsOnlyKeys(ORDERS);
+    }
+
+    @Test
+    void anOffsetWithoutALogOrWithAnExpiryOfItsOwnDoesNotStay() {
+        group.commit(
+                "",
+                -1,
+                offset("orders", 9, 5),
+                offset("missing", 0, 5),
+                new OffsetToCommit(ORDERS, Uuid.ZERO_UUID, 1, -1, "", 1_000));
+        group.pass(RETENTION_MS);
+
+        expire(new Logs(true, OptionalLong.empty()));
+
+        assertThat(group.offsets()).isEmpty();
+    }
+
+    @Test
+    void anOlderOffsetIsWatchedOnlyOnceItsGroupIsBack() {
+        group.commit("", -1, offset("orders", 0, 5));
+        group.pass(RETENTION_MS - 1);
+        assertThat(inUse()).containsExactly(ORDERS);
+        group.pass(1);
+        assertThat(inUse()).isEmpty();
+
+        group.stableWithOneMember();
+
+        assertThat(inUse()).containsExactly(ORDERS);
+    }
+
+    private Set<TopicPartition> inUse() {
+        Asked<FetchedOffsets> asked = new Asked<>();
+        group.tell(new GroupCommand.FetchOffsetsInUse(TestGroup.ID, asked));
+        return asked.get().offsets().keySet();
+    }
+
+    private record Logs(boolean mayStay, OptionalLong start) implements OlderOffsets {
+        @Override
+        public OptionalLong logStart(TopicPartition partition) {
+            return start;
+        }
+    }
+
+    private void expire(OlderOffsets older) {
+        group.tell(new GroupCommand.Expire(TestGroup.ID, older));
+    }
+
+    @Test
     void forgetsOffsetsOfDeletedTopics() {
         group.commit("", -1, offset("orders", 0, 1), offset("deleted", 0, 1));
 
@@ -251,7 +325,7 @@ class GroupOffsetsTest {
     }
 
     private void expire() {
-        group.tell(new GroupCommand.Expire(TestGroup.ID));
+        expire(OlderOffsets.EXPIRE);
     }
 
     private OffsetsAnswer deleteOffsets(TopicPartition... partitions) {

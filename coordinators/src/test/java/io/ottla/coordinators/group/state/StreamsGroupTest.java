@@ -288,13 +288,13 @@ class StreamsGroupTest {
         app.beat("a", 0).accepted();
         commit("a", 2, LINES_0, false);
         app.pass(TestGroup.LIMITS.offsetsRetentionMs());
-        app.carryOut(app.group.decide(new GroupCommand.Expire("app"), app.now()));
+        app.carryOut(app.group.decide(new GroupCommand.Expire("app", OlderOffsets.EXPIRE), app.now()));
         assertThat(app.group.isVacant())
                 .as("just after its member has timed out")
                 .isFalse();
 
         app.pass(TestGroup.LIMITS.offsetsRetentionMs());
-        app.carryOut(app.group.decide(new GroupCommand.Expire("app"), app.now()));
+        app.carryOut(app.group.decide(new GroupCommand.Expire("app", OlderOffsets.EXPIRE), app.now()));
         assertThat(app.group.isVacant()).isTrue();
     }
 

@@ -60,7 +60,7 @@ class TransactionalOffsetsTest {
         commit(FIRST, 7);
 
         group.pass(10 * TestGroup.SESSION_MS);
-        group.tell(new GroupCommand.Expire(TestGroup.ID));
+        group.tell(new GroupCommand.Expire(TestGroup.ID, OlderOffsets.EXPIRE));
         end(FIRST, true);
 
         assertThat(group.offsets()).containsOnlyKeys(ORDERS);

@@ -5,6 +5,7 @@ import io.ottla.actors.simulation.cluster.ReplicaAccess;
 import io.ottla.coordinators.group.state.Group;
 import io.ottla.coordinators.group.state.GroupCommand;
 import io.ottla.coordinators.group.state.GroupLimits;
+import io.ottla.coordinators.group.state.OlderOffsets;
 import io.ottla.coordinators.group.state.TestGroups;
 import io.ottla.coordinators.group.state.TestTopics;
 import io.ottla.coordinators.group.state.assignor.Assignors;
@@ -81,7 +82,7 @@ final class Coordination {
 
     private static Function<String, CoordinatorCommand> expiry(CoordinatorTerm coordinator) {
         boolean groups = coordinator.entities().values().stream().anyMatch(Group.class::isInstance);
-        return groups ? GroupCommand.Expire::new : TransactionCommand.Expire::new;
+        return groups ? id -> new GroupCommand.Expire(id, OlderOffsets.EXPIRE) : TransactionCommand.Expire::new;
     }
 
     /** Asks for the markers, and tells the coordinator of each partition that has answered. */
