@@ -32,10 +32,12 @@ class DecommissionCommandTest {
                     .get();
             assertThat(operator.typing("9\n", 1, "cluster decommission 2"))
                     .contains("only 1 copy", "nothing was changed");
+            assertThat(operator.run(2, "cluster decommission 2")).contains("only 1 copy", "--yes");
             assertThat(operator.run(0, "cluster balance")).doesNotContain("Decommission");
 
             operator.run(0, "setting set --node 1 cordoned.log.dirs=*");
-            assertThat(operator.run(1, "cluster decommission 2 --timeout 0")).contains("only 1 copy");
+            assertThat(operator.run(1, "cluster decommission 2 --timeout 0 --yes"))
+                    .contains("only 1 copy");
 
             await().atMost(Duration.ofSeconds(60))
                     .untilAsserted(() -> assertThat(operator.run(1, "cluster decommission 2 --timeout 0"))

@@ -82,7 +82,7 @@ class HiddenByAclsTest {
         assertThat(operator.run(1, "cluster decommission " + last + " --check"))
                 .contains("of topics that you may not describe")
                 .doesNotContain("secret");
-        assertThat(operator.run(1, "cluster decommission " + last + " --timeout 1"))
+        assertThat(operator.run(1, "cluster decommission " + last + " --timeout 1 --yes"))
                 .contains("the last complete copy of topics that you may not describe")
                 .doesNotContain("secret");
 
@@ -91,7 +91,7 @@ class HiddenByAclsTest {
                         .get())
                 .anyMatch(node -> node.id() == last);
         cluster.startBroker(last);
-        assertThat(operator.run(0, "cluster decommission " + last)).contains("is empty: stop its process");
+        assertThat(operator.run(0, "cluster decommission " + last + " --yes")).contains("is empty: stop its process");
         operator.run(0, "cluster decommission " + last + " --undo");
         showEverything();
         assertThat(cluster.awaitRecords("secret.pay", 1).get(0).value()).isEqualTo("acknowledged");

@@ -154,7 +154,7 @@ class JoinIT {
     }
 
     private static ClientProcess decommission(int node) {
-        return Ottla.at(cluster().bootstrap(), "cluster", "decommission", String.valueOf(node));
+        return Ottla.at(cluster().bootstrap(), "cluster", "decommission", String.valueOf(node), "--yes");
     }
 
     private static ClusterOfProcesses cluster() {

@@ -72,7 +72,7 @@ class StandbyIT {
 
         assertThat(onWest("connect", "edit", "spare", "--own")).contains("changed the owner");
         onWest("connect", "stop", "spare");
-        onWest("connect", "offsets", "spare", "--reset");
+        onWest("connect", "offsets", "spare", "--reset", "--yes");
         east.stop("lines");
         onWest("connect", "edit", "lines", "--set", "note=edited");
         assertThat(onWest("connect", "start")).contains("starting the connectors");

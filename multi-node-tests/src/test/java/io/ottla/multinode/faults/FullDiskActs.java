@@ -87,9 +87,9 @@ final class FullDiskActs {
 
     private static void free(Scene scene, String topic, int way) {
         List<String> words = List.of(
-                        List.of("topic", "delete", topic),
+                        List.of("topic", "delete", topic, "--yes"),
                         List.of("topic", "delete-records", topic, "--all", "--yes"),
-                        List.of("topic", "alter", topic, "--config", "retention.ms=1"))
+                        List.of("topic", "alter", topic, "--config", "retention.ms=1", "--yes"))
                 .get(way);
         scene.note(String.join(" ", words));
         Ottla.at(scene.cluster().bootstrap(), words.toArray(String[]::new)).output();

@@ -223,7 +223,7 @@ final class SizeActs {
     }
 
     private static String decommission(Scene scene, int through, String... arguments) {
-        String[] words = Stream.concat(Stream.of("cluster", "decommission"), Stream.of(arguments))
+        String[] words = Stream.concat(Stream.of("cluster", "decommission", "--yes"), Stream.of(arguments))
                 .toArray(String[]::new);
         return Ottla.at(scene.node(through).bootstrap(), words).output();
     }

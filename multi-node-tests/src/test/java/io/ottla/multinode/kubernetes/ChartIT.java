@@ -69,7 +69,7 @@ class ChartIT {
                             .asInt())
                     .isEqualTo(4);
 
-            namespace.ottla("cluster", "decommission", "3").output();
+            namespace.ottla("cluster", "decommission", "3", "--yes").output();
             namespace.pod(3).preStop().output();
             namespace.deploy(3);
 

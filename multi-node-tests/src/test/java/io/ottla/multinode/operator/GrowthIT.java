@@ -140,7 +140,7 @@ class GrowthIT {
     }
 
     private void remove(int node, List<Integer> left) {
-        String[] command = {"cluster", "decommission", String.valueOf(node)};
+        String[] command = {"cluster", "decommission", String.valueOf(node), "--yes"};
         assertThat(Ottla.at(cluster.node(1).bootstrap(), command).output()).contains("is empty");
         cluster.node(node).terminate();
         cluster.awaitAgreement(left.toArray(Integer[]::new));

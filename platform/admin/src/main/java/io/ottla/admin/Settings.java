@@ -23,11 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the settings of one node, of all nodes, of a topic or of a group, or a node's log levels. */
 public final class Settings {
-    private static final Map<String, String> DELETING = Map.of(
-            "retention.ms", "Records older than the new limit",
-            "retention.bytes", "The oldest records of partitions above the new limit",
-            "cleanup.policy", "Records that the new policy does not keep");
-
     /** A broker begins the documentation of such a setting with these words, and gives the reason in the first line. */
     private static final String NO_EFFECT = "It has no effect in Ottla.";
 
@@ -167,13 +162,14 @@ public final class Settings {
         };
     }
 
-    /** What a change of a setting can destroy; empty if nothing. {@code value} is null if the setting is unset. */
-    public static Optional<String> loss(String name, @Nullable String value) {
-        boolean unlimited = value != null && value.strip().equals("-1");
-        String ofTopic = name.replaceFirst("^log[.]", "");
-        return Optional.ofNullable(unlimited ? null : DELETING.get(ofTopic))
-                .map(records -> records + " are deleted for good"
-                        + (ofTopic.equals(name) ? "." : ", in every topic without its own " + ofTopic + "."));
+    /** What a change of a setting can destroy; empty if nothing. */
+    public static Optional<String> loss(String name) {
+        return SettingLoss.of(name).map(SettingLoss::words);
+    }
+
+    /** What these changes destroy, by the values in force, in a sentence each. An empty value removes its setting. */
+    public List<String> losses(Map<String, Optional<String>> changes) {
+        return new SettingChanges(admin, resource).losses(changes);
     }
 
     /** Sets all of these values or none. Times and sizes may have {@link Units}. */

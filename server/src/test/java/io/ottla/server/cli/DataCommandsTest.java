@@ -134,7 +134,7 @@ class DataCommandsTest {
             });
             open.commitTransaction();
         }
-        kafka(0, "group delete stuck");
+        kafka(0, "group delete stuck --yes");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(http(0, "cluster health")).contains("Nothing is wrong."));
         assertThat(http(0, "cluster health --json")).isEqualToIgnoringWhitespace("[]");

@@ -49,12 +49,12 @@ class EverydayCommandsTest {
         kafka(1, "topic create life");
         assertThat(json("topic list").findValuesAsText("name")).contains("life");
 
-        kafka(0, "topic alter life --partitions 4 --config retention.ms=1000");
+        kafka(0, "topic alter life --partitions 4 --config retention.ms=1000 --yes");
         JsonNode described = json("topic describe life").get(0);
         assertThat(described.get("partitions")).hasSize(4);
         assertThat(described.at("/configs/retention.ms").asText()).isEqualTo("1000");
 
-        kafka(0, "topic delete life");
+        kafka(0, "topic delete life --yes");
         assertThat(kafka(1, "topic describe life").err()).hasLineCount(1);
     }
 
@@ -82,7 +82,7 @@ class EverydayCommandsTest {
                     .get();
         }
         kafka(0, "group reset late --topic again --to-earliest --execute --undo-file " + undo);
-        kafka(0, "topic delete again");
+        kafka(0, "topic delete again --yes");
         fill("again", 10);
 
         assertThat(kafka(1, "group undo " + undo + " --execute").err()).contains("created again", "again;");
@@ -115,7 +115,7 @@ class EverydayCommandsTest {
         assertThat(lagAfter("reset movers --topic grouped --to-latest --execute --undo-file " + undo + 3))
                 .isZero();
 
-        kafka(0, "group delete movers");
+        kafka(0, "group delete movers --yes");
         kafka(1, "group describe movers");
     }
 
@@ -176,7 +176,8 @@ class EverydayCommandsTest {
                 .doesNotContain("errorType", "oldSchema");
 
         assertThat(schema(0, "delete orders-value").out()).isEqualTo("deleted orders-value version 1\n");
-        assertThat(schema(0, "delete orders-value --permanent").out()).isEqualTo("deleted orders-value version 1\n");
+        assertThat(schema(0, "delete orders-value --permanent --yes").out())
+                .isEqualTo("deleted orders-value version 1\n");
         schema(1, "show orders-value");
     }
 

@@ -140,7 +140,7 @@ class GroupKindsTest {
         run(0, "group reset crew --topic tasks --to-latest --execute --undo-file " + folder.resolve("third.json"));
         assertThat(run(0, "group delete-offsets crew --topic tasks --yes"))
                 .contains("share.auto.offset.reset", "deleted 1 offset");
-        run(0, "group delete crew");
+        run(0, "group delete crew --yes");
 
         assertThat(run(1, "group describe crew")).contains("does not exist");
     }
@@ -184,12 +184,12 @@ class GroupKindsTest {
         assertThat(get("/console/api/group/topology?group=counter"))
                 .contains("\"sources\":[\"words\"]", "\"active\":[0]");
         assertThat(run(1, "group reset counter --all-topics --to-latest")).contains("with 1 member");
-        assertThat(run(1, "group delete counter")).contains("has members");
+        assertThat(run(1, "group delete counter --yes")).contains("has members");
 
         send(heartbeat(-1));
         run(0, "group reset counter --all-topics --to-latest --execute --undo-file " + folder.resolve("streams.json"));
         assertThat(describe("counter")).contains("Empty, Streams").containsPattern("words +0 +7 +7 +0");
-        run(0, "group delete counter");
+        run(0, "group delete counter --yes");
     }
 
     @Test
@@ -225,7 +225,7 @@ class GroupKindsTest {
         assertThat(run(0, "group reset shop --all-topics --to-earliest"))
                 .contains("orders", "keeps its stores")
                 .doesNotContain("shop-x-repartition");
-        run(0, "group delete shop");
+        run(0, "group delete shop --yes");
     }
 
     private static StreamsGroupHeartbeatRequestData heartbeat(int epoch) {

@@ -317,7 +317,7 @@ class RepairCommandsTest {
     void aPipeAtATerminalMayGiveTheAnswer() throws IOException {
         cluster.run(0, "produce piped --file " + cluster.file("a"));
         PrintStream out = new PrintStream(new ByteArrayOutputStream());
-        Console console = new Console(new ByteArrayInputStream("piped\n".getBytes(UTF_8)), out, out, true, false);
+        Console console = new Console(new ByteArrayInputStream("piped\n".getBytes(UTF_8)), out, out, true);
         String line = "topic delete-records piped --all -b " + cluster.node().kafka();
 
         assertThat(new OttlaCli(console).execute(line.split(" "))).isZero();

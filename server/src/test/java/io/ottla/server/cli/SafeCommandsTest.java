@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands choose one cluster, ask before they destroy, and say what they leave out. */
@@ -64,8 +65,9 @@ class SafeCommandsTest {
                                 + node.kafka().port()))
                 .as("other brokers may be another cluster's")
                 .contains("name it with --url");
-        assertThat(CapturedCli.run(0, "topic delete profiled --profile prod").err())
-                .isEqualTo("The cluster is prod, at " + node.kafka() + ".\n");
+        assertThat(CapturedCli.run(0, "topic delete profiled --profile prod --yes")
+                        .err())
+                .startsWith("The cluster is prod, at " + node.kafka() + ".\n");
         assertThat(CapturedCli.expect(1, "topic list --profile prd")).contains("did you mean 'prod'?");
         assertThat(CapturedCli.expect(1, "profile add prod -b other:9092")).contains("--replace");
         assertThat(CapturedCli.expect(2, "profile add ../prod -b other:9092")).contains("letters");
@@ -93,7 +95,7 @@ class SafeCommandsTest {
         String addresses = " -b " + node.kafka() + " --url " + node.httpUrl();
         CapturedCli.run(0, "profile add usual" + addresses);
         CapturedCli.run(0, "profile add other" + addresses);
-        String delete = "topic delete absent --if-exists";
+        String delete = "topic delete absent --if-exists --yes";
         assertThat(CapturedCli.expect(1, "profile use usuel")).contains("did you mean 'usual'?");
         CapturedCli.run(2, "profile use");
         CapturedCli.run(0, "profile use usual");
@@ -153,7 +155,7 @@ class SafeCommandsTest {
     }
 
     @Test
-    void aPersonIsAskedBeforeALossAndAScriptIsNot() {
+    void aPersonIsAskedBeforeALossAndAScriptMustSayYes() {
         String brokers = " -b " + cluster.node().kafka();
         cluster.run(0, "topic create asked");
         cluster.run(
@@ -161,6 +163,7 @@ class SafeCommandsTest {
 
         for (String command :
                 List.of("group delete asked", "topic alter asked --config retention.ms=6m", "topic delete asked")) {
+            assertThat(cluster.run(2, command).err()).contains("nothing was changed", "--yes");
             CapturedCli refused = new CapturedCli();
             assertThat(refused.answering("no\n", command + brokers)).isOne();
             assertThat(refused.err())
@@ -168,7 +171,56 @@ class SafeCommandsTest {
         }
         assertThat(new CapturedCli().answering("asked\n", "group delete asked" + brokers))
                 .isZero();
-        assertThat(cluster.run(0, "topic delete asked").err()).isEmpty();
+        cluster.run(0, "topic delete asked --yes");
+        for (String command : List.of("schema delete absent --permanent", "connect offsets absent --reset")) {
+            assertThat(CapturedCli.expect(
+                            2, command + " --url " + cluster.node().httpUrl()))
+                    .contains("nothing was changed");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    segment.ms=1d                 | --config retention.ms=30                     | 2
+                    segment.ms=1d                 | --config retention.ms=7d                     | 0
+                    segment.ms=1d                 | --config retention.ms=-1                     | 0
+                    segment.ms=1d                 | --delete-config retention.ms                 | 0
+                    retention.ms=-1               | --config retention.ms=365d                   | 2
+                    retention.ms=-1               | --delete-config retention.ms                 | 2
+                    retention.ms=8d               | --delete-config retention.ms                 | 2
+                    retention.ms=6d               | --delete-config retention.ms                 | 0
+                    segment.ms=1d                 | --config retention.bytes=1GiB                | 2
+                    retention.bytes=1GiB          | --config retention.bytes=2GiB                | 0
+                    retention.bytes=1GiB          | --delete-config retention.bytes              | 0
+                    segment.ms=1d                 | --config cleanup.policy=compact              | 2
+                    cleanup.policy=compact        | --delete-config cleanup.policy               | 2
+                    cleanup.policy=compact,delete | --config cleanup.policy=compact              | 0
+                    ottla.compaction.versions=3   | --delete-config ottla.compaction.versions    | 2
+                    segment.ms=1d                 | --config unclean.leader.election.enable=true | 2
+                    """)
+    void aSettingNeedsYesExactlyIfItKeepsLessThanTheOneInForce(String present, String change, int exitCode) {
+        String topic = "kept" + (present + change).hashCode();
+        cluster.run(0, "topic create " + topic + " --config " + present);
+
+        cluster.run(exitCode, "topic alter " + topic + " " + change);
+
+        cluster.run(0, "topic delete " + topic + " --yes");
+    }
+
+    @Test
+    void aSettingOfNodesOrGroupsFollowsTheSameRule() {
+        cluster.run(2, "setting set log.retention.ms=6d");
+        cluster.run(0, "setting set log.retention.ms=8d");
+        await().until(() -> cluster.run(0, "setting list --node 1").out().contains("691200000"));
+        cluster.run(2, "setting set --node 1 log.retention.ms=7d");
+        cluster.run(2, "setting unset log.retention.ms");
+        cluster.run(0, "setting unset log.retention.ms --yes");
+        await().until(() -> !cluster.run(0, "setting list --node 1").out().contains("691200000"));
+
+        cluster.run(2, "setting set ottla.group.share.dead.letters.enable=false");
+        cluster.run(2, "setting set --group careless errors.deadletterqueue.topic.name=");
+        cluster.run(0, "setting set --group careless errors.deadletterqueue.topic.name= --yes");
+        cluster.run(0, "setting unset --group careless errors.deadletterqueue.topic.name");
     }
 
     @Test
@@ -311,7 +363,7 @@ class SafeCommandsTest {
         String brokers = " -b " + cluster.node().kafka();
         CapturedCli.run(0, "profile add inherited" + brokers);
         CapturedCli.run(0, "profile add typed" + brokers);
-        String command = "topic delete absent --if-exists" + brokers;
+        String command = "topic delete absent --if-exists --yes" + brokers;
         Map<String, String> both = Map.of(
                 "OTTLA_PROFILE",
                 "inherited",
@@ -351,7 +403,7 @@ class SafeCommandsTest {
         assertThat(cluster.run(1, "topic alter old-configs-placement --partitions 3")
                         .err())
                 .contains("with the partitions that it has");
-        CapturedCli script = cluster.run(0, "topic delete old-configs-placement");
+        CapturedCli script = cluster.run(0, "topic delete old-configs-placement --yes");
         assertThat(script.err()).startsWith("Ottla needs old-configs-placement. It holds which node");
         assertThat(script.out()).isEqualTo("deleted topic old-configs-placement\n");
     }

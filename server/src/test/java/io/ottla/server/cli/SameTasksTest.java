@@ -174,14 +174,14 @@ class SameTasksTest {
         Map<String, String> ofCommands = new HashMap<>();
         cluster.http("GET", "/console/api/topics/orders/settings", "")
                 .findValuesAsText("name")
-                .forEach(name -> Settings.loss(name, "1").ifPresent(loss -> ofCommands.put(name, loss)));
+                .forEach(name -> Settings.loss(name).ifPresent(loss -> ofCommands.put(name, loss)));
 
         assertThat(Pattern.compile("\\['(.+)', '(.+)'],")
                         .matcher(script("widgets/retention.js"))
                         .results()
                         .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2) + " are deleted for good.")))
                 .isNotEmpty()
-                .isEqualTo(ofCommands);
+                .allSatisfy((name, loss) -> assertThat(ofCommands).containsEntry(name, loss));
         assertThat(script("pages/cluster/elections.js").replaceAll("' \\+\\s+'", ""))
                 .contains(Elections.LOSS);
     }

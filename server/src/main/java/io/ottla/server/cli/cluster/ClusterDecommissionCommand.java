@@ -108,16 +108,13 @@ final class ClusterDecommissionCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Scripts are not asked, because they could not answer. */
     private void requireAgreement(DecommissionPreview preview) {
         preview.refusal().ifPresent(why -> {
             throw new CommandFailure("broker " + id + " cannot be decommissioned now: " + why);
         });
         String losses = String.join("\n", preview.losses());
-        if (!losses.isEmpty() && console.errIsTerminal()) {
+        if (!losses.isEmpty()) {
             confirmation.require(console, cluster.name(), losses, String.valueOf(id));
-        } else if (!losses.isEmpty()) {
-            console.err().println(losses);
         }
     }
 

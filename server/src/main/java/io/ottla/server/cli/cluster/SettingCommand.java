@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
@@ -133,7 +134,7 @@ public final class SettingCommand extends CommandGroup {
         }
         Map<String, String> plain = Units.expand(values);
         scope.with(cluster, settings -> {
-            plain.forEach((name, value) -> confirm(confirmation, cluster, name, value));
+            plain.forEach((name, value) -> confirm(confirmation, cluster, settings, name, Optional.of(value)));
             List<String> idle = settings.withoutEffect(plain.keySet());
             settings.set(plain);
             idle.forEach(warning -> console.err().println("warning: " + warning));
@@ -158,15 +159,14 @@ public final class SettingCommand extends CommandGroup {
             @Mixin Confirmation confirmation,
             @Mixin ClusterOptions cluster) {
         scope.with(cluster, settings -> {
-            names.forEach(name -> confirm(confirmation, cluster, name, null));
+            names.forEach(name -> confirm(confirmation, cluster, settings, name, Optional.empty()));
             settings.unset(names);
         });
         console.out().println("unset " + Words.count(names.size(), "setting") + " of " + scope.owner());
     }
 
-    private void confirm(Confirmation confirmation, ClusterOptions cluster, String name, @Nullable String value) {
-        Settings.loss(name, value)
-                .filter(loss -> name.startsWith("log."))
-                .ifPresent(loss -> confirmation.require(console, cluster.name(), loss, name));
+    private void confirm(
+            Confirmation confirmation, ClusterOptions cluster, Settings settings, String name, Optional<String> value) {
+        settings.losses(Map.of(name, value)).forEach(loss -> confirmation.require(console, cluster.name(), loss, name));
     }
 }

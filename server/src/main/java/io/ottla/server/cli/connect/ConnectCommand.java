@@ -3,6 +3,7 @@ package io.ottla.server.cli.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.options.ConnectOptions;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.JsonOutput;
@@ -114,11 +115,18 @@ public final class ConnectCommand extends CommandGroup {
             @Mixin Named connector,
             @Option(names = "--alter", paramLabel = "FILE", description = "Set the offsets in this file.") @Nullable
                     Path file,
-            @Option(names = "--reset", description = "Delete all its offsets.") boolean reset) {
+            @Option(names = "--reset", description = "Delete all its offsets.") boolean reset,
+            @Mixin Confirmation confirmation) {
         if (file != null && reset) {
             throw new UsageError("use either --alter or --reset");
         }
-        if (file != null || reset) {
+        if (reset) {
+            confirmation.require(
+                    console,
+                    connector.api.name(),
+                    "The offsets of " + connector.name + " will be lost. It then starts as a new connector does.",
+                    connector.name);
+        } else if (file != null) {
             connector.api.name().announce(console);
         }
         if (file == null && !reset) {

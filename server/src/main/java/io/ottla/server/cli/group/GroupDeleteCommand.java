@@ -40,7 +40,7 @@ final class GroupDeleteCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (Admin admin = cluster.admin()) {
-            confirmation.ask(
+            confirmation.require(
                     console,
                     cluster.name(),
                     "The offsets of " + Words.oneLine(String.join(", ", names))

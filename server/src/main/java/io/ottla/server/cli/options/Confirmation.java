@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Option;
 
-/** Asks for a name before a command destroys data. */
+/** The one rule for commands that lose data: they need {@code --yes}, or a name that is typed at a terminal. */
 public final class Confirmation {
     private static final int MAX_ANSWER_BYTES = 64 * 1024;
 
@@ -36,15 +36,6 @@ public final class Confirmation {
         console.err().print("Type " + Words.oneLine(name) + " to go on: ");
         if (!answer(console).equals(Words.oneLine(name).strip())) {
             throw new CommandFailure("the name differs; nothing was changed");
-        }
-    }
-
-    /** The same for a command that scripts run without {@code --yes}: it asks only a person. */
-    public void ask(Console console, ClusterName cluster, String loss, String name) {
-        if (console.isInteractive()) {
-            require(console, cluster, loss, name);
-        } else {
-            cluster.announce(console);
         }
     }
 

@@ -46,7 +46,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                 + version.map(number -> "/versions/" + RegistryOptions.part(number))
                         .orElse("");
         if (permanent) {
-            confirmation.ask(
+            confirmation.require(
                     console,
                     registry.name(),
                     "Records with these schemas can no longer be decoded, unless another subject has the same schema.",

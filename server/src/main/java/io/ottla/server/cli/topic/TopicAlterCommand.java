@@ -11,10 +11,11 @@ import io.ottla.server.cli.options.Confirmation;
 import io.ottla.server.cli.options.KeyValues;
 import io.ottla.server.cli.output.Console;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -78,7 +79,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                 grow(admin, partitions, true);
             }
             if (!changes.isEmpty()) {
-                confirmLosses(changes);
+                confirmLosses(admin, changes);
                 Settings.ofTopic(admin, name)
                         .withoutEffect(KeyValues.parseAll("--config", configs).keySet())
                         .forEach(warning -> console.err().println("warning: " + warning));
@@ -103,14 +104,15 @@ final class TopicAlterCommand implements Callable<Integer> {
                 .all());
     }
 
-    private void confirmLosses(List<AlterConfigOp> changes) {
-        String losses = changes.stream()
-                .flatMap(change -> Settings.loss(
-                        change.configEntry().name(), change.configEntry().value())
-                        .stream())
-                .collect(Collectors.joining(" "));
+    private void confirmLosses(Admin admin, List<AlterConfigOp> changes) {
+        Map<String, Optional<String>> values = new LinkedHashMap<>();
+        changes.forEach(change -> values.put(
+                change.configEntry().name(),
+                Optional.ofNullable(change.configEntry().value())
+                        .filter(value -> change.opType() == AlterConfigOp.OpType.SET)));
+        List<String> losses = Settings.ofTopic(admin, name).losses(values);
         if (!losses.isEmpty()) {
-            confirmation.ask(console, cluster.name(), losses, name);
+            confirmation.require(console, cluster.name(), String.join(" ", losses), name);
         }
     }
 

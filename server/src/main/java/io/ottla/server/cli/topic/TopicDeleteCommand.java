@@ -44,7 +44,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
         try (Admin admin = cluster.admin()) {
             names.forEach(name -> TopicPurpose.of(name)
                     .ifPresent(purpose -> console.err().println("Ottla needs " + name + ". " + purpose)));
-            confirmation.ask(
+            confirmation.require(
                     console,
                     cluster.name(),
                     "All records of " + String.join(", ", names) + " will be lost for good.",
