@@ -40,7 +40,10 @@ public final class Access {
     /** Whether the caller may do what it has requested. The decision goes to the audit log. */
     public boolean allows(Operation operation, Resource resource) {
         Optional<Acls> acls = authorizer.acls();
-        if (acls.isEmpty() || resource.name().length() > MAX_REMEMBERED_NAME) {
+        // The right to dead letters also begins when their topic gets its settings.
+        if (acls.isEmpty()
+                || resource.name().length() > MAX_REMEMBERED_NAME
+                || (resource.holdsLetters() && !permits(operation, resource))) {
             return authorizer.allowsAudited(caller, operation, resource, api);
         }
         return decisions(acls.get())

@@ -24,7 +24,7 @@ public interface Authorizer {
 
     /** Whether the operation on this topic concerns the nodes' own topics, so that the right on the cluster does not cover it. */
     default boolean reserves(Operation operation, Resource topic) {
-        return topic.ownedByNodes();
+        return topic.ownedByNodes() || (operation == Operation.CREATE && topic.holdsLetters());
     }
 
     /** The ACLs in force; empty if ACLs are switched off. Decisions stay valid while this is the same object. */

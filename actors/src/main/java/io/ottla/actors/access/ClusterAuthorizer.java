@@ -1,14 +1,19 @@
 package io.ottla.actors.access;
 
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.security.Acls;
 import io.ottla.limits.AuditLog;
+import io.ottla.limits.LetterTopic;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 
-/** The authorizer of a secured node. It checks what is reserved for nodes, then super users, then ACLs. */
+/**
+ * The authorizer of a secured node. It checks what is reserved for nodes, then super users, then ACLs.
+ * The right to read a {@link LetterTopic} comes from those on its group and its topic.
+ */
 final class ClusterAuthorizer implements Authorizer {
     private static final Set<Operation> TOPIC_CHANGES =
             Set.of(Operation.CREATE, Operation.DELETE, Operation.ALTER, Operation.ALTER_CONFIGS);
@@ -67,6 +72,54 @@ final class ClusterAuthorizer implements Authorizer {
         if (image.sequenceNr() == 0) {
             return Ruling.NOT_LOADED;
         }
+        return resource.holdsLetters()
+                ? ofLetters(image, caller, operation, resource)
+                : byAcls(image, caller, operation, resource);
+    }
+
+    private Ruling ofLetters(MetadataImage image, Caller caller, Operation operation, Resource letters) {
+        Ruling own = byAcls(image, caller, operation, letters);
+        if (own.isDenial()) {
+            return own;
+        }
+        return switch (operation) {
+            case READ -> toRead(image, caller, letters);
+            case DESCRIBE -> {
+                // A consumer of a pattern fails on a topic that it sees and cannot read. An administrator sees it.
+                boolean watches = own.allowed()
+                        && (!byAcls(image, caller, Operation.READ, letters).allowed()
+                                || byAcls(image, caller, Operation.ALTER, Resource.CLUSTER)
+                                        .allowed());
+                yield watches ? own : toRead(image, caller, letters);
+            }
+            // The creator chooses the retention, and a writer could forge letters. Restores and flows need both.
+            case CREATE, WRITE -> own.allowed() ? byAcls(image, caller, Operation.ALTER, Resource.CLUSTER) : own;
+            default -> own;
+        };
+    }
+
+    /** A queue may read letters, and have letters of its own. They lead back to a topic of jobs, since each name has a hash of the one before. */
+    private Ruling toRead(MetadataImage image, Caller caller, Resource letters) {
+        Resource topic = letters;
+        while (topic.holdsLetters()) {
+            Optional<LetterTopic> origin =
+                    LetterTopic.of(topic.name(), image.config(ConfigResource.topic(topic.name())));
+            if (origin.isEmpty()
+                    || byAcls(image, caller, Operation.READ, topic).isDenial()
+                    || !byAcls(
+                                    image,
+                                    caller,
+                                    Operation.READ,
+                                    Resource.group(origin.get().group()))
+                            .allowed()) {
+                return Ruling.ofLetters(false);
+            }
+            topic = Resource.topic(origin.get().topic());
+        }
+        return Ruling.ofLetters(byAcls(image, caller, Operation.READ, topic).allowed());
+    }
+
+    private Ruling byAcls(MetadataImage image, Caller caller, Operation operation, Resource resource) {
         return rulings.decide(image.security().acls(), withGroups(caller), operation, resource)
                 .orElse(policy.allowByDefault() ? Ruling.DEFAULT_ALLOW : Ruling.DEFAULT_DENY);
     }

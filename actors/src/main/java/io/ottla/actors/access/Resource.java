@@ -1,5 +1,6 @@
 package io.ottla.actors.access;
 
+import io.ottla.limits.LetterTopic;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
@@ -60,5 +61,10 @@ public record Resource(Type type, String name) {
     /** Whether this is a topic in which the nodes keep their own state. */
     public boolean ownedByNodes() {
         return type == Type.TOPIC && name.startsWith("_ottla_");
+    }
+
+    /** Whether this is, or would keep out, a topic in which the nodes keep dead letters. */
+    boolean holdsLetters() {
+        return type == Type.TOPIC && LetterTopic.isReserved(name);
     }
 }

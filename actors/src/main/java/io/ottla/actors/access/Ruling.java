@@ -23,6 +23,16 @@ record Ruling(boolean allowed, String rule, Optional<Acl> acl) {
         return new Ruling(acl.permission() == AclPermissionType.ALLOW, "MatchingAcl", Optional.of(acl));
     }
 
+    /** The decision on a topic of dead letters, by the rights on their group and their topic. */
+    static Ruling ofLetters(boolean allowed) {
+        return new Ruling(allowed, "GroupAndTopicOfDeadLetters", Optional.empty());
+    }
+
+    /** Whether an ACL forbids it, as opposed to none allowing it. */
+    boolean isDenial() {
+        return !allowed && acl.isPresent();
+    }
+
     /** The line for the audit log, in Kafka's format. */
     String line(Caller caller, Operation operation, Resource resource, String api) {
         return "Principal = " + caller.principal() + " is " + (allowed ? "Allowed" : "Denied")

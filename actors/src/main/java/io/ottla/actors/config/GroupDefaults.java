@@ -11,13 +11,16 @@ public final class GroupDefaults {
             "errors.deadletterqueue.copy.record.enable",
             "errors.deadletterqueue.topic.name",
             "ottla.share.backoff.max.ms",
-            "ottla.share.backoff.ms",
-            "share.auto.offset.reset",
-            "share.isolation.level",
             "share.renew.acknowledge.enable");
 
     /** The assignor of a streams group is the first of those the broker offers. */
-    private static final Map<String, String> OTHER_NAMES = Map.of("streams.assignor.name", "group.streams.assignors");
+    private static final String ASSIGNOR = "streams.assignor.name";
+
+    private static final Map<String, String> OTHER_NAMES = Map.ofEntries(
+            Map.entry(ASSIGNOR, "group.streams.assignors"),
+            Map.entry("ottla.share.backoff.ms", "ottla.group.share.backoff.ms"),
+            Map.entry("share.auto.offset.reset", "ottla.group.share.auto.offset.reset"),
+            Map.entry("share.isolation.level", "ottla.group.share.isolation.level"));
 
     private GroupDefaults() {}
 
@@ -32,7 +35,7 @@ public final class GroupDefaults {
 
     /** What the broker says about a group setting. */
     static Optional<Object> find(String groupSetting, SettingValues broker) {
-        if (OTHER_NAMES.containsKey(groupSetting)) {
+        if (groupSetting.equals(ASSIGNOR)) {
             return brokerNameOf(groupSetting)
                     .flatMap(name -> broker.getList(name).stream().findFirst());
         }

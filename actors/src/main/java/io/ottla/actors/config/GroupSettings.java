@@ -58,6 +58,11 @@ public final class GroupSettings {
         return values(overrides, broker).getInt(name);
     }
 
+    /** The same for a setting without a default. */
+    public static Optional<Integer> findInt(String name, Map<String, String> overrides, BrokerSettings broker) {
+        return values(overrides, broker).findLong(name).map(Long::intValue);
+    }
+
     /** The value of a group's setting of type LONG. */
     public static long getLong(String name, Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getLong(name);

@@ -2,6 +2,7 @@ package io.ottla.actors.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
@@ -9,6 +10,7 @@ import io.ottla.actors.metadata.security.Acl;
 import io.ottla.actors.metadata.security.AclPattern;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.limits.AuditLog;
+import io.ottla.limits.LetterTopic;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -230,6 +233,94 @@ class ClusterAuthorizerTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ALLOW READ group:workers;ALLOW READ orders, true, true",
+        "ALLOW READ group:*;ALLOW READ ord+, true, true",
+        "ALLOW ALL *, false, false",
+        "ALLOW ALL *;ALLOW ALTER cluster, false, true",
+        "ALLOW ALL dlq.+;ALLOW READ orders, false, false",
+        "ALLOW ALL dlq.+;ALLOW READ group:workers;ALLOW READ other, false, false",
+        "ALLOW READ group:workers;ALLOW ALL *;DENY READ orders, false, false",
+        "ALLOW READ group:workers;ALLOW READ orders;DENY READ dlq.+, false, false",
+        "ALLOW DESCRIBE *, false, true"
+    })
+    void deadLettersAreReadWithTheRightsOnTheirGroupAndTheirTopic(String rules, boolean reads, boolean sees) {
+        Resource letters = letters("workers", "orders");
+        addAll(rules);
+
+        assertThat(authorizer.allows(ALICE, Operation.READ, letters)).isEqualTo(reads);
+        assertThat(authorizer.allows(ALICE, Operation.DESCRIBE, letters)).isEqualTo(sees);
+    }
+
+    @Test
+    void lettersOfLettersNeedEveryGroupOnTheirWay() {
+        Resource second = letters("fixers", letters("workers", "orders").name());
+        addAll("ALLOW READ *;ALLOW READ group:fixers");
+        assertThat(authorizer.allows(ALICE, Operation.READ, second)).isFalse();
+
+        addAll("ALLOW READ group:workers");
+
+        assertThat(authorizer.allows(ALICE, Operation.READ, second)).isTrue();
+    }
+
+    @Test
+    void aChangedOriginOpensNoLetters() {
+        Resource letters = letters("workers", "orders");
+        addAll("ALLOW ALL dlq.+;ALLOW READ mine;ALLOW READ group:mine");
+
+        setOrigin(letters.name(), new LetterTopic("mine", "mine"));
+
+        assertThat(authorizer.allows(ALICE, Operation.READ, letters)).isFalse();
+        assertThat(authorizer(true, false).allows(ALICE, Operation.READ, letters))
+                .isFalse();
+    }
+
+    @Test
+    void aSessionThatCameBeforeTheLettersReadsThem() {
+        addAll("ALLOW READ group:workers;ALLOW READ orders");
+        Access session = new Access(authorizer, ALICE, "Fetch");
+        Resource letters = Resource.topic(new LetterTopic("workers", "orders").name());
+        assertThat(session.allows(Operation.READ, letters)).isFalse();
+
+        letters("workers", "orders");
+
+        assertThat(session.allows(Operation.READ, letters)).isTrue();
+    }
+
+    @Test
+    void onlyAnAdministratorCreatesOrWritesATopicOfLetters() {
+        String name = new LetterTopic("workers", "orders").name();
+        addAll("ALLOW ALL *;ALLOW CREATE cluster");
+        Access access = new Access(authorizer, ALICE, "CreateTopics");
+        for (String taken : List.of(name, name.replace('.', '_'))) {
+            assertThat(access.allowsOnClusterOrTopic(Operation.CREATE, Resource.topic(taken)))
+                    .isFalse();
+        }
+        assertThat(access.allows(Operation.WRITE, Resource.topic(name))).isFalse();
+        assertThat(access.allows(Operation.DELETE, Resource.topic(name))).isTrue();
+
+        addAll("ALLOW ALTER cluster");
+
+        assertThat(access.allows(Operation.CREATE, Resource.topic(name))).isTrue();
+        assertThat(access.allows(Operation.WRITE, Resource.topic(name))).isTrue();
+    }
+
+    private Resource letters(String group, String topic) {
+        LetterTopic letters = new LetterTopic(group, topic);
+        image = MetadataReplay.replay(
+                image, new MetadataEvent.TopicCreated(letters.name(), Uuid.randomUuid(), 1, List.of(List.of(1))));
+        setOrigin(letters.name(), letters);
+        return Resource.topic(letters.name());
+    }
+
+    private void setOrigin(String topic, LetterTopic origin) {
+        image = MetadataReplay.replay(
+                image,
+                new MetadataEvent.ConfigChanged(
+                        ConfigResource.topic(topic), LetterTopic.ORIGIN, Optional.of(origin.origin())));
+    }
+
     private Authorizer authorizer(boolean allowByDefault, boolean certified) {
         return new ClusterAuthorizer(
                 new AccessPolicy(true, Set.of("User:admin"), allowByDefault, certified, Optional.of("sso:")),
@@ -242,12 +333,16 @@ class ClusterAuthorizerTest {
         }
     }
 
-    /** Adds a rule of the form "ALLOW READ name". A name that ends in a plus sign is a prefix. */
+    /** Adds a rule of the form "ALLOW READ name". A name that ends in a plus sign is a prefix. It may be "group:name" or "cluster". */
     private Acl add(String rule, String user, String host) {
         String[] words = rule.split(" ");
         AclPattern pattern = new AclPattern(
-                ResourceType.TOPIC,
-                words[2].replace("+", ""),
+                words[2].equals("cluster")
+                        ? ResourceType.CLUSTER
+                        : words[2].startsWith("group:") ? ResourceType.GROUP : ResourceType.TOPIC,
+                words[2].equals("cluster")
+                        ? Resource.CLUSTER.name()
+                        : words[2].replace("+", "").replace("group:", ""),
                 rule.endsWith("+") ? PatternType.PREFIXED : PatternType.LITERAL);
         Acl acl = new Acl(
                 pattern,

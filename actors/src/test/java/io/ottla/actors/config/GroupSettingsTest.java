@@ -20,7 +20,21 @@ class GroupSettingsTest {
         assertThat(GroupSettings.getString("streams.assignor.name", Map.of(), broker))
                 .isEqualTo("sticky");
         assertThat(GroupSettings.getString("share.auto.offset.reset", Map.of(), broker))
-                .isEqualTo("latest");
+                .isEqualTo("earliest");
+    }
+
+    @Test
+    void aBrokerGivesAllShareGroupsKafkasDefaults() {
+        BrokerSettings broker = BrokerSettings.of(Map.of(
+                "ottla.group.share.auto.offset.reset", "latest",
+                "ottla.group.share.isolation.level", "read_uncommitted",
+                "ottla.group.share.backoff.ms", "0"));
+
+        SettingValues values = GroupSettings.values(Map.of(), broker);
+
+        assertThat(values.getString("share.auto.offset.reset")).isEqualTo("latest");
+        assertThat(values.getString("share.isolation.level")).isEqualTo("read_uncommitted");
+        assertThat(values.findLong("ottla.share.backoff.ms")).contains(0L);
     }
 
     @Test

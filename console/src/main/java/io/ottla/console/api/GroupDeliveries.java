@@ -11,20 +11,23 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
-/** How a share group's partitions stand at their leaders, and its dead-letter topic. */
+/** How a share group's partitions stand at their leaders, and its dead-letter topics. */
 record GroupDeliveries(Backend backend) {
     /**
      * Lists the partitions that members use or that owe dead letters.
      *
      * @param incomplete whether a node did not answer, so that partitions may be missing
      * @param jobs of every partition; none if the group's coordinator does not answer
+     * @param deadLetters the topic that the group names
+     * @param ownDeadLetters those that the nodes have created for it
      */
     record Deliveries(
             String clusterId,
             List<ShareStats.Partition> data,
             boolean incomplete,
             List<QueueCounts.Partition> jobs,
-            @Nullable DeadLetterTopic deadLetters) {}
+            @Nullable DeadLetterTopic deadLetters,
+            List<DeadLetterTopic> ownDeadLetters) {}
 
     Endpoint endpoint() {
         return backend.get(
@@ -50,7 +53,8 @@ record GroupDeliveries(Backend backend) {
                                 node.up() && node.hasBroker() && !sample.nodes().containsKey(node.id())),
                 jobs(call, group),
                 backend.withAdmin(call, admin -> DeadLetterTopic.of(admin, group))
-                        .orElse(null));
+                        .orElse(null),
+                backend.withAdmin(call, admin -> DeadLetterTopic.ownOf(admin, group)));
     }
 
     private List<QueueCounts.Partition> jobs(Call call, String group) {

@@ -42,7 +42,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     private static final String HEADER = "__dlq.errors.";
 
     /** Where the records have failed. */
-    record Origin(String group, TopicPartition partition, DeliveryRules rules) {}
+    record Origin(String group, TopicPartition partition, DeliveryRules rules, boolean copiesRecords) {}
 
     /**
      * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
@@ -55,9 +55,9 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         long first = failed.get(0).first();
         long last = Long.MAX_VALUE;
         RecordBatch source = null;
-        if (origin.rules().copiesRecords() && first < log.logStartOffset()) {
+        if (origin.copiesRecords() && first < log.logStartOffset()) {
             last = log.logStartOffset() - 1;
-        } else if (origin.rules().copiesRecords() && first < log.logEndOffset()) {
+        } else if (origin.copiesRecords() && first < log.logEndOffset()) {
             Optional<MemoryRecords> read = read(log, first);
             if (read.isEmpty()) {
                 return Optional.empty();

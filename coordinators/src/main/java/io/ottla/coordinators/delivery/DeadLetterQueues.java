@@ -2,6 +2,7 @@ package io.ottla.coordinators.delivery;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.TopicBatchLimit;
+import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
@@ -12,14 +13,18 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
+import io.ottla.coordinators.delivery.state.LetterRules;
+import io.ottla.coordinators.delivery.state.LetterTopicSettings;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.limits.AuditLog;
+import io.ottla.limits.LetterTopic;
 import io.ottla.storage.append.AppendOrigin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -29,6 +34,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Writes dead letters to their topics, on whichever node leads them. Thread-safe. */
 final class DeadLetterQueues {
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
+    private static final String DEFAULT_FACTOR = "default.replication.factor";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final CoordinationContext context;
@@ -46,13 +52,65 @@ final class DeadLetterQueues {
                 .getAsInt();
     }
 
-    /** Why letters cannot go to this topic now. A missing topic is created if the broker's settings say so. */
-    Optional<String> obstacle(String topic) {
+    /**
+     * Why letters cannot go to this topic now. A missing topic is created if it is one of the nodes' own, or the broker's settings say so.
+     *
+     * @param refused told later, on any thread, why the controller has not done that
+     */
+    Optional<String> obstacle(LetterRules.Target target, Consumer<String> refused) {
+        return target.own().isPresent() ? ofOwn(target.own().get(), refused) : ofNamed(target.topic(), refused);
+    }
+
+    private Optional<String> ofOwn(LetterTopic letters, Consumer<String> refused) {
+        MetadataImage image = context.node().metadata().image();
+        String topic = letters.name();
+        Map<String, String> present = image.config(ConfigResource.topic(topic));
+        if (LetterTopic.of(topic, present).isPresent()) {
+            return Optional.empty();
+        }
+        Map<String, String> wanted =
+                LetterTopicSettings.of(letters, image.config(ConfigResource.topic(letters.topic())));
+        if (image.topics().topic(topic).isEmpty()) {
+            create(new NewTopic(topic, 1, replicationFactor(image, letters.topic()), Map.of(), wanted), refused);
+            return Optional.of("it does not exist");
+        }
+        // A client was first, perhaps only by asking for the name. Its settings would let the letters expire.
+        ConfigChange change =
+                new ConfigChange(ConfigResource.topic(topic), LetterTopicSettings.replacing(present, wanted));
+        CompletionStage<?> unused = context.controller()
+                .alterConfigs(List.of(change), false, PATIENCE)
+                .thenAccept(altered -> altered.results().forEach(result -> refused.accept(result.message())));
+        return Optional.of("it lacks the settings of a topic for dead letters");
+    }
+
+    /** The default, unless an operator has set that below the replicas of the jobs. */
+    private int replicationFactor(MetadataImage image, String jobs) {
+        BrokerSettings settings = context.node().settings().get();
+        return image.topics()
+                .topic(jobs)
+                .map(topic -> Math.min(
+                        topic.replicationFactor(),
+                        topic.partitions().get(0).replicas().size()))
+                .filter(replicas -> settings.isSet(DEFAULT_FACTOR) && replicas > settings.getInt(DEFAULT_FACTOR))
+                .orElse(-1);
+    }
+
+    private void create(NewTopic wanted, Consumer<String> refused) {
+        AuditLog.Author node = new AuditLog.Author("Node:" + context.node().nodeId(), "dead letters");
+        CompletionStage<?> unused = context.controller()
+                .createAutomatically(node, List.of(wanted), PATIENCE)
+                .thenAccept(changed -> changed.results().forEach(result -> refused.accept(result.message())));
+    }
+
+    private Optional<String> ofNamed(String topic, Consumer<String> refused) {
         BrokerSettings settings = context.node().settings().get();
         MetadataImage image = context.node().metadata().image();
         String prefix = settings.getString("errors.deadletterqueue.topic.name.prefix");
         if (!topic.startsWith(prefix) || !Topic.isValid(topic)) {
             return Optional.of("its name must be valid and begin with '" + prefix + "'");
+        }
+        if (LetterTopic.isReserved(topic)) {
+            return Optional.of("such names belong to the nodes' own topics for dead letters");
         }
         if (image.topics().topic(topic).isPresent()) {
             boolean enabled = Boolean.parseBoolean(image.config(ConfigResource.topic(topic))
@@ -61,9 +119,7 @@ final class DeadLetterQueues {
             return enabled ? Optional.empty() : Optional.of("it needs the setting " + ENABLE + "=true");
         }
         if (settings.getBoolean("errors.deadletterqueue.auto.create.topics.enable")) {
-            NewTopic wanted = new NewTopic(topic, -1, -1, Map.of(), Map.of(ENABLE, "true"));
-            AuditLog.Author node = new AuditLog.Author("Node:" + context.node().nodeId(), "dead letters");
-            CompletionStage<?> unused = context.controller().createAutomatically(node, List.of(wanted), PATIENCE);
+            create(new NewTopic(topic, -1, -1, Map.of(), Map.of(ENABLE, "true")), refused);
         }
         return Optional.of("it does not exist");
     }

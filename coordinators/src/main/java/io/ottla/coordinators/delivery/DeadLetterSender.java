@@ -3,9 +3,11 @@ package io.ottla.coordinators.delivery;
 import io.ottla.actors.time.Backoff;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterForm;
+import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.SharePartition;
 import io.ottla.coordinators.delivery.state.Stall;
+import io.ottla.limits.LetterTopic;
 import io.ottla.storage.LogView;
 import io.ottla.storage.disk.StorageException;
 import java.util.List;
@@ -27,6 +29,9 @@ final class DeadLetterSender {
     private long written;
     private Optional<Stall> stall = Optional.empty();
 
+    /** Why the controller has not made the topic ready. Any thread writes it. */
+    private volatile String refusal = "";
+
     DeadLetterSender(SharePartitionHandle handle, SharePartition partition, DeliveryContext context) {
         this.handle = handle;
         this.partition = partition;
@@ -40,19 +45,21 @@ final class DeadLetterSender {
         }
         retryAtMs = Long.MAX_VALUE;
         List<Run> failed = partition.failed();
-        String topic = rules.deadLetterTopic();
-        // A letter in the topic that it came from would be delivered, fail and be written again without end.
-        if (failed.isEmpty()
-                || topic.isEmpty()
-                || topic.equals(handle.replica.id().topic())) {
+        Optional<LetterRules.Target> target = failed.isEmpty()
+                ? Optional.empty()
+                : rules.letters().target(handle.id.group(), handle.replica.id().topic());
+        if (target.isEmpty()) {
             partition.buried(failed, partition.loads(), nowMs);
             stall = Optional.empty();
             return;
         }
+        String topic = target.get().topic();
         try {
             context.deadLetters()
-                    .obstacle(topic)
-                    .ifPresentOrElse(why -> failed(topic, why, nowMs), () -> send(failed, log, rules, nowMs));
+                    .obstacle(target.get(), why -> refusal = why)
+                    .ifPresentOrElse(
+                            why -> failed(topic, refusal.isEmpty() ? why : why + ". " + refusal, nowMs),
+                            () -> send(failed, log, rules, target.get(), nowMs));
         } catch (StorageException | KafkaException unreadable) {
             failed(
                     topic,
@@ -61,10 +68,11 @@ final class DeadLetterSender {
         }
     }
 
-    private void send(List<Run> failed, LogView log, DeliveryRules rules, long nowMs) {
-        String topic = rules.deadLetterTopic();
+    private void send(List<Run> failed, LogView log, DeliveryRules rules, LetterRules.Target target, long nowMs) {
+        String topic = target.topic();
+        refusal = "";
         DeadLetterBatch.Origin origin = new DeadLetterBatch.Origin(
-                handle.id.group(), handle.replica.id().topicPartition(), rules);
+                handle.id.group(), handle.replica.id().topicPartition(), rules, target.copiesRecords());
         Optional<DeadLetterBatch> batch = DeadLetterBatch.of(
                 origin,
                 failed,
@@ -91,7 +99,7 @@ final class DeadLetterSender {
     void answered(SharePartitionActor.LettersAnswered answer, long nowMs) {
         sending = false;
         long letters = answer.covered().stream().mapToLong(Run::size).sum();
-        Optional<LetterForm> another = form.after(answer.error(), letters);
+        Optional<LetterForm> another = form.after(answer.error(), letters, LetterTopic.isReserved(answer.topic()));
         form = another.orElseGet(form::anew);
         if (another.isPresent()) {
             return;

@@ -6,11 +6,13 @@ import io.ottla.actors.config.SettingsOfGroup;
 import io.ottla.actors.metadata.Feature;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
+import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.share.ShareStates;
 import io.ottla.limits.Capability;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -25,6 +27,13 @@ record DeliveryContext(
     private static final int DEAD_LETTERS = 1;
     private static final int LEASES = 2;
     private static final int CHANGES = 4;
+    private static final int OWN_LETTERS = 8;
+
+    /** An HTTP worker cannot pause as a consumer does. Without a back-off it would use up a job's deliveries in a second. */
+    private static final int HTTP_BACKOFF_MS = 10_000;
+
+    private static final String LETTER_TOPIC = "errors.deadletterqueue.topic.name";
+    private static final String LETTER_COPIES = "errors.deadletterqueue.copy.record.enable";
 
     /** Counts events for the node and for a group. */
     void count(String group, ShareCounters.Event event, long count) {
@@ -35,7 +44,7 @@ record DeliveryContext(
     /** The rules of a group, as they are at each call. */
     Supplier<DeliveryRules> rules(String group) {
         // One for each combination of what the cluster's levels allow.
-        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 8)
+        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 2 * OWN_LETTERS)
                 .<Supplier<DeliveryRules>>mapToObj(allowed -> new SettingsOfGroup<>(
                         group, node.settings(), node.metadata(), (broker, own) -> read(broker, own, allowed)))
                 .toList();
@@ -45,7 +54,8 @@ record DeliveryContext(
     private int allowed() {
         return (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? DEAD_LETTERS : 0)
                 | (storesLeases() ? LEASES : 0)
-                | (node.metadata().image().allows(Capability.SHARE_STATE_CHANGES) ? CHANGES : 0);
+                | (node.metadata().image().allows(Capability.SHARE_STATE_CHANGES) ? CHANGES : 0)
+                | (node.metadata().image().allows(Capability.DEFAULT_DEAD_LETTERS) ? OWN_LETTERS : 0);
     }
 
     boolean storesLeases() {
@@ -53,6 +63,8 @@ record DeliveryContext(
     }
 
     private static DeliveryRules read(BrokerSettings broker, Map<String, String> own, int allowed) {
+        Optional<Integer> backoffMs = GroupSettings.findInt("ottla.share.backoff.ms", own, broker);
+        int maxBackoffMs = GroupSettings.getInt("ottla.share.backoff.max.ms", own, broker);
         return new DeliveryRules(
                 GroupSettings.getInt("share.record.lock.duration.ms", own, broker),
                 GroupSettings.getInt("share.delivery.count.limit", own, broker),
@@ -60,13 +72,21 @@ record DeliveryContext(
                 GroupSettings.getString("share.isolation.level", own, broker).equals("read_committed"),
                 GroupSettings.getBoolean("share.renew.acknowledge.enable", own, broker),
                 GroupSettings.getString("share.auto.offset.reset", own, broker),
-                (allowed & DEAD_LETTERS) != 0
-                        ? GroupSettings.getString("errors.deadletterqueue.topic.name", own, broker)
-                        : "",
-                GroupSettings.getBoolean("errors.deadletterqueue.copy.record.enable", own, broker),
-                GroupSettings.getInt("ottla.share.backoff.ms", own, broker),
-                GroupSettings.getInt("ottla.share.backoff.max.ms", own, broker),
+                letters(broker, own, allowed),
+                backoffMs.orElse(0),
+                backoffMs.orElse(Math.min(HTTP_BACKOFF_MS, maxBackoffMs)),
+                maxBackoffMs,
                 (allowed & LEASES) != 0,
                 (allowed & CHANGES) != 0);
+    }
+
+    private static LetterRules letters(BrokerSettings broker, Map<String, String> own, int allowed) {
+        String named = GroupSettings.getString(LETTER_TOPIC, own, broker);
+        boolean declined = named.isEmpty() && own.containsKey(LETTER_TOPIC);
+        return new LetterRules(
+                (allowed & DEAD_LETTERS) != 0 ? named : "",
+                (allowed & OWN_LETTERS) != 0 && !declined && broker.getBoolean("ottla.group.share.dead.letters.enable"),
+                Optional.of(GroupSettings.getBoolean(LETTER_COPIES, own, broker))
+                        .filter(copies -> own.containsKey(LETTER_COPIES)));
     }
 }

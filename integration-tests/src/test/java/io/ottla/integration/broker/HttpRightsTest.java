@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.ottla.limits.LetterTopic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -71,6 +72,49 @@ class HttpRightsTest extends SecuredHttpNodes {
                                 .body(),
                         body -> body.contains("subject counts"));
         produce("alice", "a-bound", "{'value':{'type':'JSON','data':7}}");
+    }
+
+    @Test
+    void deadLettersAreReadOnlyWithTheRightsOnTheirGroupAndTheirTopic() throws Exception {
+        expect(201, "admin", "POST " + v3 + "/topics", "{'topic_name':'a-failing','partitions_count':1}");
+        awaitMetadataOnBothNodes();
+        produce("alice", "a-failing", RECORD);
+        String group = v3 + "/share-groups/a-failers";
+        String receipt = soon().until(
+                        () -> new ObjectMapper()
+                                .readTree(send(
+                                                1,
+                                                "alice",
+                                                "GET " + group + "/topics/a-failing/records?timeout_ms=1000",
+                                                "")
+                                        .body())
+                                .at("/data/0/receipt")
+                                .asText(),
+                        found -> !found.isEmpty());
+        expect(200, "alice", "POST " + group + "/receipts/" + receipt + "/reject", "");
+        String letters = new LetterTopic("a-failers", "a-failing").name();
+        assertThat(expect(200, "alice", "GET " + group + "/topics/a-failing", ""))
+                .contains(letters);
+        List<String> reads = List.of(
+                v3 + "/topics/" + letters + "/records?from=beginning&live=false",
+                "/console/api/topics/" + letters + "/records");
+        for (String read : reads) {
+            soon().until(() -> send(1, "alice", "GET " + read, "").body(), body -> body.contains("hello"));
+        }
+
+        grantCarol("TOPIC", letters, "ALL");
+        grantCarol("TOPIC", "a-failing", "READ");
+        grantCarol("GROUP", "c-fixers", "READ");
+        awaitMetadataOnBothNodes();
+        String asQueue = v3 + "/share-groups/c-fixers/topics/" + letters + "/records?timeout_ms=1000";
+        expect(403, "carol", "GET " + asQueue, "");
+        for (String read : reads) {
+            expect(403, "carol", "GET " + read, "");
+        }
+
+        grantCarol("GROUP", "a-failers", "READ");
+
+        soon().until(() -> send(1, "carol", "GET " + asQueue, "").body(), body -> body.contains("hello"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.admin.Settings;
 import io.ottla.integration.SmallClusters;
 import io.ottla.integration.rest.RestClient;
 import io.ottla.limits.RecordLimit;
@@ -134,6 +135,56 @@ class BadWorkersTest extends QueueNode {
                         .get()
                         .offset())
                 .isOne();
+        assertThat(cluster.awaitRecords(queue.letters(), 1)).hasSize(1);
+    }
+
+    @Test
+    void aTopicThatAClientHasCreatedInThePlaceOfTheLettersKeepsThemAllTheSame() throws Exception {
+        TestQueue queue = queue("squatted").fill(1).startingAt(0);
+        admin.createTopics(List.of(new NewTopic(queue.letters(), 1, (short) 1)
+                        .configs(Map.of("retention.ms", "1", "max.message.bytes", "500", "flush.ms", "7"))))
+                .all()
+                .get();
+
+        queue.rejectTheFirst();
+
+        assertThat(cluster.awaitRecords(queue.letters(), 1).get(0).value()).hasSize(1_000);
+        Settings settings = Settings.ofTopic(admin, queue.letters());
+        assertThat(settings.value("retention.ms")).contains("-1");
+        assertThat(settings.value("flush.ms").orElseThrow()).isNotEqualTo("7");
+    }
+
+    @Test
+    void aJobWaitsWhileItsLetterCannotBeWrittenWhole() throws Exception {
+        TestQueue queue = queue("blocked").fill(2).startingAt(0);
+        String colliding = queue.letters().replace('.', '_');
+        cluster.createTopic(colliding, 1);
+        queue.rejectTheFirst();
+        awaitInReadiness("collides with existing topic: " + colliding);
+        admin.deleteTopics(List.of(colliding)).all().get();
+        await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(1L, 1L)::equals);
+
+        Settings settings = Settings.ofTopic(admin, queue.letters());
+        settings.set(Map.of("max.message.bytes", "500"));
+        await().until(() -> settings.value("max.message.bytes").orElseThrow().equals("500"));
+        queue.work(record -> AcknowledgeType.REJECT, seen -> !seen.isEmpty());
+        awaitInReadiness(queue.letters() + ": it answers MESSAGE_TOO_LARGE");
+        settings.set(Map.of("max.message.bytes", "5000"));
+
+        assertThat(cluster.awaitRecords(queue.letters(), 2))
+                .extracting(letter -> letter.value().length())
+                .containsExactly(1_000, 1_000);
+    }
+
+    @Test
+    void aGroupThatNamesNoTopicInWordsDropsItsFailedRecordsAsKafkaDoes() throws Exception {
+        TestQueue queue =
+                queue("declined", "errors.deadletterqueue.topic.name=").fill(1).startingAt(0);
+
+        queue.rejectTheFirst();
+
+        await().atMost(TestQueue.PATIENCE).until(queue::progress, List.of(1L, 0L)::equals);
+        assertThat(admin.listTopics().names().get()).doesNotContain(queue.letters());
     }
 
     @Test

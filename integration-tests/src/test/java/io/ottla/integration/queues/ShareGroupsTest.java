@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.admin.Settings;
 import io.ottla.integration.SmallClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -21,10 +23,12 @@ import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -37,6 +41,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,6 +136,32 @@ class ShareGroupsTest extends QueueNode {
     }
 
     @Test
+    void aNodeCanHaveKafkasDefaultsAndAGroupKeepsItsPositionWhenTheyEnd() throws Exception {
+        Map<String, String> kafkas = Map.of(
+                "ottla.group.share.auto.offset.reset", "latest", "ottla.group.share.dead.letters.enable", "false");
+        TestQueue queue = queue("as-kafka").fill(2);
+        Settings.ofCluster(admin).set(kafkas);
+        try {
+            await().until(
+                            () -> Settings.ofGroup(admin, queue.name()).value("share.auto.offset.reset"),
+                            Optional.of("latest")::equals);
+            queue.work(
+                    record -> AcknowledgeType.ACCEPT, seen -> queue.progress().equals(List.of(2L, 0L)));
+            queue.fill(1)
+                    .work(
+                            record -> AcknowledgeType.REJECT,
+                            seen -> queue.progress().equals(List.of(3L, 0L)));
+        } finally {
+            Settings.ofCluster(admin).unset(kafkas.keySet());
+        }
+        assertThat(admin.listTopics().names().get()).doesNotContain(queue.letters());
+
+        assertThat(queue.fill(1).work(record -> AcknowledgeType.ACCEPT, seen -> !seen.isEmpty()))
+                .extracting(ConsumerRecord::offset)
+                .containsExactly(3L);
+    }
+
+    @Test
     void anEmptyGroupIsResetEmptiedAndDeleted() throws Exception {
         TestQueue queue = queue("administered").fill(20).startingAt(0);
         try (ShareConsumer<String, String> member = queue.consumer(Map.of())) {
@@ -212,22 +243,55 @@ class ShareGroupsTest extends QueueNode {
         assertThat(pollAsAlice(queue)).extracting(ConsumerRecord::key).containsExactly("0");
     }
 
+    @Test
+    void aConsumerOfDeadLettersNeedsToReadTheirGroupAndTheirTopic() throws Exception {
+        TestQueue queue = queue("private").fill(1).startingAt(0);
+        queue.rejectTheFirst();
+        cluster.awaitRecords(queue.letters(), 1);
+        allow(ResourceType.TOPIC, queue.letters(), AclOperation.ALL);
+        allow(ResourceType.GROUP, "private", AclOperation.READ);
+        assertThatThrownBy(() -> fetchAsAlice(queue.letters())).isInstanceOf(TopicAuthorizationException.class);
+
+        allow(ResourceType.TOPIC, "private", AclOperation.READ);
+
+        assertThat(fetchAsAlice(queue.letters()))
+                .extracting(ConsumerRecord::key)
+                .containsExactly("0");
+    }
+
+    private static ConsumerRecords<String, String> fetchAsAlice(String topic) {
+        try (var alice = new KafkaConsumer<>(alice(), new StringDeserializer(), new StringDeserializer())) {
+            alice.assign(List.of(new TopicPartition(topic, 0)));
+            alice.seek(new TopicPartition(topic, 0), 0);
+            return await().atMost(TestQueue.PATIENCE)
+                    .pollInSameThread()
+                    .until(() -> alice.poll(Duration.ofMillis(100)), records -> !records.isEmpty());
+        }
+    }
+
+    private static Map<String, Object> alice() {
+        return Map.of(
+                "bootstrap.servers", cluster.listener("SASL_PLAINTEXT"),
+                "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                        "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"alice\" password=\"secret\";");
+    }
+
     private static void allow(ResourceType type, AclOperation operation) throws Exception {
+        allow(type, "guarded", operation);
+    }
+
+    private static void allow(ResourceType type, String name, AclOperation operation) throws Exception {
         admin.createAcls(List.of(new AclBinding(
-                        new ResourcePattern(type, "guarded", PatternType.LITERAL),
+                        new ResourcePattern(type, name, PatternType.LITERAL),
                         new AccessControlEntry("User:alice", "*", operation, AclPermissionType.ALLOW))))
                 .all()
                 .get();
     }
 
     private static ConsumerRecords<String, String> pollAsAlice(TestQueue queue) {
-        try (ShareConsumer<String, String> alice = queue.consumer(
-                Map.of(
-                        "bootstrap.servers", cluster.listener("SASL_PLAINTEXT"),
-                        "security.protocol", "SASL_PLAINTEXT",
-                        "sasl.mechanism", "SCRAM-SHA-256",
-                        "sasl.jaas.config",
-                                "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"alice\" password=\"secret\";"))) {
+        try (ShareConsumer<String, String> alice = queue.consumer(alice())) {
             return await().atMost(TestQueue.PATIENCE)
                     .pollInSameThread()
                     .until(() -> alice.poll(Duration.ofMillis(100)), records -> !records.isEmpty());

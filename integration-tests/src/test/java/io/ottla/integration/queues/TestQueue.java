@@ -3,6 +3,7 @@ package io.ottla.integration.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.limits.LetterTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -104,6 +105,11 @@ record TestQueue(OttlaCluster cluster, Admin admin, String name, Uuid topicId) {
             assertThat(worker.fetch(1)).containsExactly("0-0/1");
             assertThat(worker.acknowledge(0, 0, AcknowledgeType.REJECT.id)).isEqualTo(Errors.NONE);
         }
+    }
+
+    /** Where the nodes keep its dead letters. */
+    String letters() {
+        return new LetterTopic(name, name).name();
     }
 
     void createDeadLetterTopic() throws Exception {

@@ -183,7 +183,7 @@ class LastDeliveriesTest {
                 int expected = count;
                 assertThat(held).allMatch(job -> job.path("delivery_count").asInt() == expected);
                 if (count < 3) {
-                    held.forEach(job -> queue.settle(1, job, "release"));
+                    held.forEach(job -> queue.settle(1, job, "release?delay_ms=0"));
                 }
             }
             queue.produce("new");

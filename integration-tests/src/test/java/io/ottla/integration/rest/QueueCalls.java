@@ -28,13 +28,13 @@ final class QueueCalls {
 
     private final OttlaCluster nodes;
 
-    /** The group starts at the earliest record. {@code settings} are more of its names and values. */
+    /** {@code settings} are names and values of the group's settings. */
     QueueCalls(OttlaCluster nodes, Admin admin, NewTopic topic, String... settings) throws Exception {
         this.nodes = nodes;
         this.name = topic.name();
         this.group = "/v3/clusters/" + admin.describeCluster().clusterId().get() + "/share-groups/" + name;
         this.records = group + "/topics/" + name + "/records";
-        Map<String, String> values = new HashMap<>(Map.of("share.auto.offset.reset", "earliest"));
+        Map<String, String> values = new HashMap<>();
         for (int i = 0; i < settings.length; i += 2) {
             values.put(settings[i], settings[i + 1]);
         }

@@ -78,7 +78,7 @@ class QueueTest {
         assertThat(Stream.of(a, b, c).map(QueueCalls::delivery)).containsExactly("a 1", "b 1", "c 1");
         assertThat(a.path("lease_ms").asInt()).isEqualTo(60_000);
         assertThat(queue.say(3, a, "renew").json().path("lease_ms").asInt()).isEqualTo(60_000);
-        queue.settle(2, b, "release");
+        queue.settle(2, b, "release?delay_ms=0");
         queue.settle(3, c, "reject");
         JsonNode again = queue.leaseOne(1);
         JsonNode d = queue.leaseOne(3);
@@ -199,7 +199,7 @@ class QueueTest {
             JsonNode last = events.next();
             assertThat(delivery(last)).isEqualTo("d 1");
             assertThat(events.next()).isNull();
-            queue.settle(3, last, "release");
+            queue.settle(3, last, "release?delay_ms=0");
         }
         try (SocketClient socket = SocketClient.open(nodes.httpUrl(2) + queue.records)) {
             JsonNode again = socket.next();

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.admin.Settings;
+import io.ottla.admin.topic.DeadLetterTopic;
 import io.ottla.clients.ClusterClients;
 import io.ottla.integration.SmallClusters;
+import io.ottla.limits.LetterTopic;
 import io.ottla.testkit.OttlaCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,13 +25,16 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -233,6 +239,69 @@ class StoredLeasesTest {
             assertThat(metric("ottla_queue_jobs_oldest_age_seconds", "topic=\"patient\""))
                     .isPositive();
         });
+    }
+
+    @Test
+    void withoutSettingsNoJobIsSkippedUndoneOrHurried() throws Exception {
+        QueueCalls queue = queue("plain", 1);
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", nodes.bootstrapServers(), "transactional.id", "plain"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("plain", "aborted")).get();
+            producer.abortTransaction();
+        }
+        queue.produce("early", "next");
+
+        JsonNode early = queue.leaseOne(1);
+        queue.settle(2, early, "release");
+
+        assertThat(List.of(delivery(early), delivery(queue.leaseOne(1)))).containsExactly("early 1", "next 1");
+    }
+
+    /** Some of the three partitions have another leader than their letters. */
+    @Test
+    void theLargestJobsOfAnyGroupBecomeWholeLettersThatDoNotExpire() throws Exception {
+        String group = "Mail_Senders.ü " + "x".repeat(300);
+        int maxBytes = 3 << 20;
+        String job = "j".repeat(maxBytes - 80);
+        admin.createTopics(List.of(
+                        new NewTopic("whole", 3, (short) 3).configs(Map.of("max.message.bytes", "" + maxBytes))))
+                .all()
+                .get();
+        try (var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", nodes.bootstrapServers(), "max.request.size", 2 * maxBytes),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (int partition = 0; partition < 3; partition++) {
+                producer.send(new ProducerRecord<>("whole", partition, null, job))
+                        .get();
+            }
+        }
+        String letters = new LetterTopic(group, "whole").name();
+
+        try (var worker = new KafkaShareConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        nodes.bootstrapServers(),
+                        "group.id",
+                        group,
+                        "share.acknowledgement.mode",
+                        "explicit"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            worker.subscribe(List.of("whole"));
+            await().atMost(PATIENCE).pollInSameThread().until(() -> {
+                worker.poll(Duration.ofMillis(200)).forEach(one -> worker.acknowledge(one, AcknowledgeType.REJECT));
+                worker.commitSync();
+                return DeadLetterTopic.ownOf(admin, group).equals(List.of(new DeadLetterTopic(letters, 3L)));
+            });
+        }
+
+        assertThat(nodes.awaitRecords(letters, 3)).allMatch(letter -> job.equals(letter.value()));
+        assertThat(Settings.ofTopic(admin, letters).value("retention.ms")).contains("-1");
     }
 
     @Test

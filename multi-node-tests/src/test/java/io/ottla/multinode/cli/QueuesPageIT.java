@@ -8,7 +8,6 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.JavaClients;
 import io.ottla.multinode.harness.NodeExtension;
-import io.ottla.multinode.harness.Ottla;
 import io.ottla.multinode.harness.Requirement;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,7 +79,7 @@ class QueuesPageIT {
                 .contains(
                         "\"data\":\"resize\"},\"delivery_count\":1,\"receipt\":",
                         "{\"error_code\":200}",
-                        "dlq.jobs, 2 records");
+                        "dlq.workers.jobs.ottla-890f0552820e06a98eaa, 2 records");
     }
 
     /** The test gives the page's worker other jobs, shorter leases and shorter delays. */
@@ -99,8 +98,6 @@ class QueuesPageIT {
                 .replace("15_000", "100");
         Path file = Files.writeString(folder.resolve(python ? "worker.py" : "worker.mjs"), source);
         JavaClients.createTopic(NODE.bootstrap(), name, 1, Map.of());
-        Ottla.at(NODE.bootstrap(), "setting", "set", "--group", name, "share.auto.offset.reset=earliest")
-                .output();
         String group;
         try (Admin admin = JavaClients.admin(NODE.bootstrap())) {
             group = NODE.httpUrl() + "/v3/clusters/"

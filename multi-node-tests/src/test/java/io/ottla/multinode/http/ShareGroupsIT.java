@@ -41,8 +41,9 @@ class ShareGroupsIT {
 
     @Test
     void inFrontOfOttla() throws Exception {
-        OttlaProcess broker = OttlaProcess.start(
-                NodeSettings.named("share-broker").with("group.share.min.record.lock.duration.ms", "1000"));
+        OttlaProcess broker = OttlaProcess.start(NodeSettings.named("share-broker")
+                .with("group.share.min.record.lock.duration.ms", "1000")
+                .with("ottla.group.share.backoff.ms", "0"));
         try {
             kafka = broker.addresses().kafka().toString();
             servesShareGroups();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ottla.actors.config.KafkaTables;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
@@ -30,7 +31,12 @@ class CatalogueTest {
 
     @Test
     void knowsEveryGroupSettingAsKafkaDoes() {
-        KafkaTables.rows("kafka-group-settings.tsv").forEach(row -> assertSame(Catalogue.GROUP, row));
+        Map<String, String> own =
+                Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed");
+        for (String[] row : KafkaTables.rows("kafka-group-settings.tsv")) {
+            row[2] = own.getOrDefault(row[0], row[2]);
+            assertSame(Catalogue.GROUP, row);
+        }
     }
 
     @Test
@@ -120,6 +126,11 @@ class CatalogueTest {
                         "ottla.cluster.join.token.file",
                         "ottla.cluster.certificates",
                         "ottla.compaction.versions",
+                        "ottla.dead.letters.of",
+                        "ottla.group.share.auto.offset.reset",
+                        "ottla.group.share.backoff.ms",
+                        "ottla.group.share.dead.letters.enable",
+                        "ottla.group.share.isolation.level",
                         "confluent.key.schema.validation",
                         "confluent.value.schema.validation",
                         "confluent.key.subject.name.strategy",

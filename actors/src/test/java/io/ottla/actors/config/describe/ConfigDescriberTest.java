@@ -162,6 +162,12 @@ class ConfigDescriberTest {
             // Ottla's default is true, so that healing copies only the local tail.
             return line.replace("true", "false");
         }
+        if (name.equals("share.auto.offset.reset") || name.equals("share.isolation.level")) {
+            // A queue loses no job by default, and Kafka's brokers have no setting for these.
+            return line.replace("ottla.group.", "")
+                    .replace("earliest", "latest")
+                    .replace("read_committed", "read_uncommitted");
+        }
         return WITH_OWN_DEFAULT.contains(name) ? line.replaceAll("; [^ ]+@DEFAULT;$", ";") : line;
     }
 

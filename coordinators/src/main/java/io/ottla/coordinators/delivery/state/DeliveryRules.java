@@ -10,9 +10,9 @@ import io.ottla.coordinators.share.state.DeliveryState;
  * @param maxInFlight the most unfinished records that are not delayed; below level 4, all from the start offset to the last delivered one
  * @param committedOnly whether open and aborted transactions are withheld
  * @param offsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and a duration
- * @param deadLetterTopic where failed records go; empty for nowhere
- * @param copiesRecords whether a dead letter has the record's key, value and headers
+ * @param letters where failed records go
  * @param backoffMs the delay after a record's first failed delivery. It doubles with each further one, up to {@code maxBackoffMs}
+ * @param httpBackoffMs the same after an HTTP worker's release that names no delay
  * @param storesLeases whether leases, delays and drops are stored, and finished records make room at once
  * @param writesChanges whether a write has only what has changed, and stores which records were only released
  */
@@ -23,9 +23,9 @@ public record DeliveryRules(
         boolean committedOnly,
         boolean mayRenew,
         String offsetReset,
-        String deadLetterTopic,
-        boolean copiesRecords,
+        LetterRules letters,
         int backoffMs,
+        int httpBackoffMs,
         int maxBackoffMs,
         boolean storesLeases,
         boolean writesChanges) {
@@ -43,12 +43,19 @@ public record DeliveryRules(
     }
 
     long backoffMsAfter(int deliveries) {
-        return Math.min(
-                Math.max(backoffMs, maxBackoffMs), (long) backoffMs << Math.min(MOST_DOUBLINGS, deliveries - 1));
+        return doubled(backoffMs, deliveries);
+    }
+
+    long httpBackoffMsAfter(int deliveries) {
+        return doubled(httpBackoffMs, deliveries);
+    }
+
+    private long doubled(int firstMs, int deliveries) {
+        return Math.min(Math.max(firstMs, maxBackoffMs), (long) firstMs << Math.min(MOST_DOUBLINGS, deliveries - 1));
     }
 
     /** Where a record goes that has failed. */
     DeliveryState failedState() {
-        return deadLetterTopic.isEmpty() ? DeliveryState.ARCHIVED : DeliveryState.ARCHIVING;
+        return letters.areWritten() ? DeliveryState.ARCHIVING : DeliveryState.ARCHIVED;
     }
 }

@@ -6,7 +6,8 @@ package io.ottla.coordinators.delivery.state;
  * @param exact whether {@code maxRecords} is a limit; otherwise the last batch is delivered whole (KIP-1206)
  * @param forLeases whether the member shows a record to no worker before it has a lease
  * @param busy whether its workers hold other records, so that it takes none that must run alone (G5)
- * @param trustsReleases whether only records whose lock or lease has expired are kept apart from others; otherwise all that have failed
+ * @param trustsReleases whether only records whose lock or lease has expired are kept apart from others; otherwise all that have failed.
+ *     The REST proxy asks for it, and no other member
  */
 public record Demand(
         String member, int maxRecords, boolean exact, boolean forLeases, boolean busy, boolean trustsReleases) {

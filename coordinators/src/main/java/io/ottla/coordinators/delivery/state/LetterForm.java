@@ -20,10 +20,14 @@ public record LetterForm(Size size, boolean keyed) {
         BARE
     }
 
-    /** The form to try at once after this answer to so many letters; empty if they were taken, or no other form would pass. */
-    public Optional<LetterForm> after(Errors answer, long letters) {
+    /**
+     * The form to try at once after this answer to so many letters; empty if they were taken, or no other form would pass.
+     *
+     * @param whole whether a letter rather waits than loses its record
+     */
+    public Optional<LetterForm> after(Errors answer, long letters, boolean whole) {
         boolean tooLarge = answer == Errors.MESSAGE_TOO_LARGE || answer == Errors.RECORD_LIST_TOO_LARGE;
-        if (tooLarge && size != Size.BARE) {
+        if (tooLarge && size != Size.BARE && (letters > 1 || !whole)) {
             return Optional.of(new LetterForm(letters > 1 ? Size.ONE : Size.BARE, keyed));
         }
         return answer == Errors.INVALID_RECORD && !keyed ? Optional.of(new LetterForm(size, true)) : Optional.empty();

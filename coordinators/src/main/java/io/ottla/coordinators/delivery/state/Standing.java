@@ -32,6 +32,9 @@ public record Standing(
     /** In the place of a lease's number: the member shows the record to no worker before it has a lease. */
     static final long LEASE_TO_COME = -1;
 
+    /** In the place of a lease's number: the member's worker is one of HTTP, and gets no lease. */
+    private static final long HTTP_LOCK = -2;
+
     static Standing of(DeliveryState state, int deliveryCount, int companions) {
         return new Standing(state, deliveryCount, companions, "", 0, 0, false, false, "");
     }
@@ -59,7 +62,7 @@ public record Standing(
                 deliveryCount + 1,
                 deliveryCount == 0 ? together : companions,
                 demand.member(),
-                demand.forLeases() ? LEASE_TO_COME : 0,
+                demand.forLeases() ? LEASE_TO_COME : demand.trustsReleases() ? HTTP_LOCK : 0,
                 endMs,
                 expired,
                 false,
@@ -78,9 +81,11 @@ public record Standing(
         return new Standing(state, deliveryCount, companions, holder, lease, untilMs, before, rejected, reason);
     }
 
-    /** After a release. */
+    /** After a release that names no delay. */
     Standing released(DeliveryRules rules, long nowMs) {
-        return releasedFor(rules.backoffMsAfter(deliveryCount), rules, nowMs);
+        boolean overHttp = isLeased() || lease == HTTP_LOCK;
+        return releasedFor(
+                overHttp ? rules.httpBackoffMsAfter(deliveryCount) : rules.backoffMsAfter(deliveryCount), rules, nowMs);
     }
 
     Standing releasedFor(long delayMs, DeliveryRules rules, long nowMs) {
@@ -93,7 +98,9 @@ public record Standing(
 
     /** After the end of its lock, or of its holder's session. */
     Standing abandoned(DeliveryRules rules, long nowMs) {
-        return lease == LEASE_TO_COME ? unused() : expiredBefore(true).released(rules, nowMs);
+        return lease == LEASE_TO_COME
+                ? unused()
+                : expiredBefore(true).releasedFor(rules.backoffMsAfter(deliveryCount), rules, nowMs);
     }
 
     /** As it was before it was acquired. */

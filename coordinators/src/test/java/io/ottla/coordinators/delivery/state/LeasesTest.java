@@ -452,6 +452,42 @@ class LeasesTest {
     }
 
     @Test
+    void onlyAReleaseOverHttpWithoutADelayHasThatBackOff() {
+        queue.httpBackoffMs = 10_000;
+        queue.logEnd = 1;
+        queue.batchRecords = 1;
+        for (int delayMs : List.of(10_000, 20_000)) {
+            say(lease(HOUR_MS), Kind.RELEASE);
+            queue.pass(delayMs - 1);
+            assertThat(queue.fetch(PROXY)).isEmpty();
+            queue.pass(1);
+        }
+
+        say(lease(HOUR_MS), Kind.RELEASE, 0, "");
+        assertThat(queue.fetch("java", 1, true)).containsExactly("0-0/4");
+        queue.say("java", 0, 0, AcknowledgementType.RELEASE);
+        assertThat(queue.fetch("java", 1, true)).containsExactly("0-0/5");
+    }
+
+    @Test
+    void aNamedMemberOfTheProxyBacksOffAfterItsReleaseAndNotAfterItsEnd() {
+        Demand named = new Demand("named", 1, true, false, false, true);
+        queue.httpBackoffMs = 10_000;
+        queue.logEnd = 1;
+        queue.batchRecords = 1;
+        queue.fetch(named);
+
+        queue.say("named", 0, 0, AcknowledgementType.RELEASE);
+        queue.pass(9_999);
+        assertThat(queue.fetch(named)).isEmpty();
+        queue.pass(1);
+        assertThat(queue.fetch(named)).containsExactly("0-0/2");
+
+        queue.partition.release("named", queue.nowMs);
+        assertThat(queue.fetch(named)).containsExactly("0-0/3");
+    }
+
+    @Test
     void aSlowJobAndADelayedOneStopNoneBehindThem() {
         queue.logEnd = 100_000;
         lease(HOUR_MS);

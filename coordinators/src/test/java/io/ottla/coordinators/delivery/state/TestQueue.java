@@ -23,6 +23,7 @@ final class TestQueue implements SharePartition.Host {
     String deadLetterTopic = "";
     LongPredicate deliverable = offset -> true;
     int backoffMs;
+    int httpBackoffMs;
     boolean storesLeases;
     boolean writesChanges = true;
     long writtenBatches;
@@ -45,9 +46,9 @@ final class TestQueue implements SharePartition.Host {
                 false,
                 true,
                 "latest",
-                deadLetterTopic,
-                false,
+                new LetterRules(deadLetterTopic, false, Optional.empty()),
                 backoffMs,
+                Math.max(backoffMs, httpBackoffMs),
                 MAX_BACKOFF_MS,
                 storesLeases,
                 storesLeases && writesChanges);

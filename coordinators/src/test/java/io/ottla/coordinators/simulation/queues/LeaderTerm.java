@@ -9,6 +9,7 @@ import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.Demand;
 import io.ottla.coordinators.delivery.state.LeaseAnswer;
 import io.ottla.coordinators.delivery.state.LeaseCall;
+import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Receipt;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Selection;
@@ -57,9 +58,9 @@ final class LeaderTerm implements SharePartition.Host {
                 false,
                 true,
                 "earliest",
-                "dlq.jobs",
-                false,
+                new LetterRules("", true, Optional.empty()),
                 20,
+                30,
                 50,
                 world.storesLeases(),
                 world.writesChanges());

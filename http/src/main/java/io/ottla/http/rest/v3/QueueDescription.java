@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.ottla.admin.group.QueueCounts;
 import io.ottla.limits.Capability;
+import io.ottla.limits.LetterTopic;
 import io.ottla.web.Json;
 import io.ottla.web.endpoint.AclResource;
 import io.ottla.web.endpoint.Call;
@@ -56,6 +57,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
         ObjectNode queue = Json.object().put("kind", "KafkaQueue");
         queue.putObject("metadata").put("self", links.url("share-groups", group, "topics", topic));
         queue.put("share_group_id", group).put("topic_name", topic);
+        queue.put("own_dead_letter_topic", new LetterTopic(group, topic).name());
         put(
                 queue,
                 QueueCounts.sum(partitions.stream()

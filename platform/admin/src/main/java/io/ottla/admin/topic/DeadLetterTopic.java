@@ -2,11 +2,13 @@ package io.ottla.admin.topic;
 
 import io.ottla.admin.Settings;
 import io.ottla.clients.KafkaResults;
+import io.ottla.limits.LetterTopic;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
@@ -26,7 +28,22 @@ public record DeadLetterTopic(String topic, @Nullable Long records) {
 
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
 
-    /** Empty if the group has none, or the caller may not see the group's settings. Blocks. */
+    /** The topics that the nodes have created for the group's letters, as far as the caller may see them and their jobs' topics. Blocks. */
+    public static List<DeadLetterTopic> ownOf(Admin admin, String group) {
+        Set<String> topics = KafkaResults.result(admin.listTopics().names());
+        String prefix = LetterTopic.namePrefix(group);
+        if (topics.stream().noneMatch(topic -> topic.startsWith(prefix))) {
+            return List.of();
+        }
+        return topics.stream()
+                .map(jobs -> new LetterTopic(group, jobs).name())
+                .filter(topics::contains)
+                .sorted()
+                .map(topic -> new DeadLetterTopic(topic, records(admin, topic)))
+                .toList();
+    }
+
+    /** The one that the group names. Empty if it names none, or the caller may not see the group's settings. Blocks. */
     public static Optional<DeadLetterTopic> of(Admin admin, String group) {
         try {
             return Settings.ofGroup(admin, group).list().stream()

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group with its members and its partitions, as {@code ottla group describe} shows it.
  *
- * @param deadLetters null unless it is a share group with a dead-letter topic
+ * @param deadLetters null unless it is a share group that names a dead-letter topic
+ * @param ownDeadLetters the topics that the nodes have created for a share group's dead letters
  * @param jobs of a share group's topics whose leaders have all told, from level 4
  */
 record GroupReport(
@@ -46,6 +47,7 @@ record GroupReport(
         List<Member> members,
         List<Partition> partitions,
         @Nullable DeadLetterTopic deadLetters,
+        List<DeadLetterTopic> ownDeadLetters,
         Map<String, QueueCounts> jobs) {
 
     /** A member and how many partitions it has. Only that of a streams group has tasks. */
@@ -116,6 +118,7 @@ record GroupReport(
                         .toList(),
                 partitions,
                 group.isShared() ? DeadLetterTopic.of(admin, group.id()).orElse(null) : null,
+                group.isShared() ? DeadLetterTopic.ownOf(admin, group.id()) : List.of(),
                 byTopic(counted));
     }
 
@@ -171,9 +174,10 @@ record GroupReport(
                     .withoutEmptyLastColumn()
                     .print(out);
         }
-        if (deadLetters != null) {
-            Long records = deadLetters.records();
-            out.println("Dead letters: " + deadLetters.topic() + ", "
+        for (DeadLetterTopic letters : Stream.concat(Stream.ofNullable(deadLetters), ownDeadLetters.stream())
+                .toList()) {
+            Long records = letters.records();
+            out.println("Dead letters: " + letters.topic() + ", "
                     + (records == null
                             ? "which is missing or cannot be read"
                             : records + (records == 1 ? " record" : " records")));

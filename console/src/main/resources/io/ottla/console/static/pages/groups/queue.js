@@ -5,9 +5,11 @@ import { column } from '../../widgets/table.js';
 
 const MAX_STALLS = 3;
 
+const letterTopics = (deliveries) => [deliveries?.dead_letters ?? [], deliveries?.own_dead_letters ?? []].flat();
+
 /** A leader lists only the partitions in use, so the others count as 0. Only their waiting letters are unknown. */
 function count(deliveries, field, rows) {
-  const unknown = deliveries?.incomplete || (field === 'dead_letters_waiting' && deliveries?.dead_letters);
+  const unknown = deliveries?.incomplete || (field === 'dead_letters_waiting' && letterTopics(deliveries).length > 0);
   if (!deliveries || (unknown && rows.length === 0)) return '–';
   return formatCount(rows.reduce((sum, row) => sum + row[field], 0));
 }
@@ -25,12 +27,13 @@ export function deliveryColumns(deliveries) {
 }
 
 function deadLetters(deliveries) {
-  const found = deliveries?.dead_letters;
-  if (!found) return deliveries ? 'no topic' : '–';
+  const found = letterTopics(deliveries);
+  if (found.length === 0) return deliveries ? 'no topic' : '–';
   const waiting = deliveries.data.reduce((sum, row) => sum + row.dead_letters_waiting, 0);
+  const links = found.flatMap(({ topic }, index) => [index > 0 && ', ', linkTo('topics', topic)]);
   return [
-    found.records == null ? '–' : formatCount(found.records),
-    h('small', null, ' in ', linkTo('topics', found.topic), waiting > 0 && `, ${formatCount(waiting)} waiting`),
+    found.some(({ records }) => records == null) ? '–' : formatCount(found.reduce((sum, one) => sum + one.records, 0)),
+    h('small', null, ' in ', ...links, waiting > 0 && `, ${formatCount(waiting)} waiting`),
   ];
 }
 
