@@ -15,7 +15,6 @@ import io.ottla.actors.partition.state.Brokers;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.LogContext;
 import io.ottla.storage.LogDirectoryOptions;
-import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.simulated.FileAccess;
@@ -163,7 +162,6 @@ final class SimulatedNode implements Brokers {
         UUID process = incarnation();
         directory.useLastingNames();
         directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaim -> after(process, RECLAIM_MS, reclaim));
-        directory.writeAhead().widen(WriteAheadLog.MAX_LANES, 1);
     }
 
     void pause(boolean on) {
