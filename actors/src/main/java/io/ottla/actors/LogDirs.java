@@ -1,6 +1,7 @@
 package io.ottla.actors;
 
 import io.ottla.actors.checking.LogChecks;
+import io.ottla.storage.disk.Fsyncs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,12 @@ public interface LogDirs {
      * @param failed whether it is offline because of a disk error
      * @param totalBytes the size of its volume, -1 if unknown
      * @param usableBytes what is free on its volume, -1 if unknown
+     * @param fsyncs its fsyncs, which go on counting
      */
-    record Description(String path, boolean failed, long totalBytes, long usableBytes) {}
+    record Description(String path, boolean failed, long totalBytes, long usableBytes, Fsyncs fsyncs) {
+        /** A directory that has made no fsync. */
+        public Description(String path, boolean failed, long totalBytes, long usableBytes) {
+            this(path, failed, totalBytes, usableBytes, new Fsyncs());
+        }
+    }
 }

@@ -20,6 +20,7 @@ public final class DirectoryCheckpoints {
     public static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
     public static final String LOG_STARTS = "log-start-offset-checkpoint";
     public static final String HIGH_WATERMARKS = "replication-offset-checkpoint";
+    public static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     static final String CLEANED = "cleaner-offset-checkpoint";
 
     private final OffsetCheckpointFile recoveryPointFile;

@@ -33,6 +33,7 @@ public final class FlushTicket {
     private final boolean folderIsNew;
     private final LogWriteAhead.@Nullable Part part;
     private @Nullable NewStart newStart;
+    private @Nullable FlushReach reach;
     private final AtomicBoolean begun = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
 
@@ -69,14 +70,19 @@ public final class FlushTicket {
         newStart = start;
     }
 
+    /** Makes {@link #force} also cover later records. Call before the ticket leaves the log's thread. */
+    void include(FlushReach later) {
+        reach = later;
+    }
+
     @Nullable
     NewStart newStart() {
         return newStart;
     }
 
-    /** First offset that this flush does not cover. */
+    /** First offset that this flush does not cover. For a durable log it may grow until the fsync begins. */
     public long endOffset() {
-        return endOffset;
+        return reach == null ? endOffset : reach.endOffset();
     }
 
     /** The flush also covers the indexes of the segments below this offset. */
@@ -93,12 +99,20 @@ public final class FlushTicket {
         return entry() != null;
     }
 
-    /** The lane of a ticket that is written ahead. Force the tickets of a lane on one thread. */
-    public int lane() {
-        return Objects.requireNonNull(entry()).lane();
+    /**
+     * Blocks for the round of the {@link WriteAheadLog} that this ticket waits for. Returns whether {@link #force} must still fsync the
+     * log's own files, because its entry was refused.
+     */
+    public boolean needsOwnFsync() {
+        WriteAheadLog.Entry entry = entry();
+        try {
+            return !begun.get() && (entry == null || !entry.commit());
+        } catch (StorageException thrownByForceToo) {
+            return false;
+        }
     }
 
-    private WriteAheadLane.@Nullable Entry entry() {
+    private WriteAheadLog.@Nullable Entry entry() {
         return part == null ? null : part.entry();
     }
 
@@ -152,9 +166,15 @@ public final class FlushTicket {
 
     private void forceAll() {
         try {
-            WriteAheadLane.Entry entry = entry();
+            WriteAheadLog.Entry entry = entry();
             if (entry != null && entry.commit()) {
                 return;
+            }
+            if (reach != null) {
+                if (entry == null) {
+                    reach.gather();
+                }
+                reach.extend();
             }
             for (OpenFile log : logs) {
                 log.force();
@@ -173,7 +193,7 @@ public final class FlushTicket {
             throw new StorageException(directory + ": a directory cannot be opened for fsync", notOpened);
         } catch (IOException failure) {
             throw new ForceFailedException(
-                    directory + ": forcing the log to disk up to offset " + endOffset + " failed", failure);
+                    directory + ": forcing the log to disk up to offset " + endOffset() + " failed", failure);
         } finally {
             logs.forEach(OpenFile::release);
         }

@@ -4,6 +4,7 @@ import io.ottla.storage.batch.BatchValidator;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskReserve;
 import io.ottla.storage.disk.FileHandles;
+import io.ottla.storage.disk.Fsyncs;
 import io.ottla.storage.disk.LastingNames;
 import io.ottla.storage.disk.PageCache;
 import io.ottla.storage.disk.WatchedDisk;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param checkpoints the offsets that survive a crash
  * @param validators one for each thread that appends, because its buffers are too large to have one for each log
  * @param writeAhead makes small appends of many logs durable together
+ * @param fsyncs how long the disk takes for an fsync
  * @param cutTails the stray logs that hold committed records from a truncation
  */
 public record LogContext(
@@ -36,6 +38,7 @@ public record LogContext(
         DirectoryCheckpoints checkpoints,
         ThreadLocal<BatchValidator> validators,
         WriteAheadLog writeAhead,
+        Fsyncs fsyncs,
         Set<Path> cutTails) {
     /** Creates the context of a locked directory, and replays its write-ahead log, so that the segments have all acknowledged records. */
     public static LogContext create(Disk disk, Path root, LogDirectoryOptions options) throws IOException {
@@ -44,7 +47,8 @@ public record LogContext(
             reserve.releaseIfNeeded();
         }
         DirectoryCheckpoints checkpoints = DirectoryCheckpoints.read(disk, root);
-        WriteAheadReplay.run(disk, root, checkpoints);
+        WriteAheadReplay.run(disk, root, checkpoints, options.openingThreads());
+        Fsyncs fsyncs = disk instanceof WatchedDisk watched ? watched.watch().fsyncs() : new Fsyncs();
         return new LogContext(
                 disk,
                 disk instanceof WatchedDisk watched ? watched.names() : new LastingNames(),
@@ -54,7 +58,8 @@ public record LogContext(
                 reserve,
                 checkpoints,
                 ThreadLocal.withInitial(BatchValidator::new),
-                new WriteAheadLog(disk, root, options, reserve),
+                new WriteAheadLog(disk, root, options, reserve, fsyncs),
+                fsyncs,
                 ConcurrentHashMap.newKeySet());
     }
 }

@@ -9,10 +9,10 @@ import io.ottla.limits.HeapAccount;
  * @param maxReplayedProducers most producers that a replay of one log remembers; beyond it the one idle longest is forgotten
  * @param heap the account for the logs' producers
  * @param keepsReserve whether appends stop before the disk is full
- * @param scanThreads most threads that read the folders when the directory is opened
+ * @param openingThreads most threads that read folders and fsync segments when the directory is opened
  */
 public record LogDirectoryOptions(
-        int maxOpenFiles, int maxReplayedProducers, HeapAccount heap, boolean keepsReserve, int scanThreads) {
+        int maxOpenFiles, int maxReplayedProducers, HeapAccount heap, boolean keepsReserve, int openingThreads) {
     /** 10,000 files, 100,000 producers. */
     public static final LogDirectoryOptions DEFAULT = new LogDirectoryOptions(10_000, 100_000);
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,12 @@ final class LogFlush {
 
     /** A durable log's start offset on disk, while a higher one waits for a flush; otherwise {@code Long.MAX_VALUE}. */
     private long forcedStart = Long.MAX_VALUE;
+
+    /** Counts the changes that an fsync of the active segment does not cover. */
+    private final AtomicLong folderChanges = new AtomicLong();
+
+    /** Whether a producer's batch has arrived during the last flush. */
+    private boolean hadSeveralInFlight;
 
     private long lastFlushMs;
     private final List<FlushTicket> handedOut = new ArrayList<>();
@@ -80,8 +87,19 @@ final class LogFlush {
         written = true;
     }
 
+    /** Counts an append of a producer, who waits for its flush. */
+    void produced() {
+        hadSeveralInFlight |= isUnderWay();
+    }
+
+    /** Any thread. */
+    long folderChanges() {
+        return folderChanges.get();
+    }
+
     /** Makes the next flush fsync the folder, because files were created, renamed or deleted. */
     void namesChanged() {
+        folderChanges.incrementAndGet();
         namesUnforced = true;
         written = true;
     }
@@ -101,6 +119,7 @@ final class LogFlush {
     }
 
     void epochsChanged() {
+        folderChanges.incrementAndGet();
         epochsUnforced = true;
     }
 
@@ -180,11 +199,25 @@ final class LogFlush {
     }
 
     /** Prepares a flush of all records. It uses the write-ahead log if only a small tail of the active segment is unflushed. */
-    FlushTicket prepareAwaited(SegmentList segments, long endOffset, long truncations, long nowMs) throws IOException {
-        namesUnforced |= writeAhead.stamp(segments.active());
-        boolean onlyRecords =
-                !isFolderUnforced() && !isStartUnforced() && handedOut.stream().allMatch(FlushTicket::isOver);
-        return prepareAll(segments, endOffset, truncations, nowMs, writeAhead.prepare(segments.active(), onlyRecords));
+    FlushTicket prepareAwaited(LogState log, long nowMs) throws IOException {
+        Segment active = log.segments.active();
+        namesUnforced |= writeAhead.stamp(active);
+        boolean onlyRecords = !isFolderUnforced() && !isStartUnforced() && !isUnderWay();
+        FlushReach reach = new FlushReach(log, hadSeveralInFlight);
+        hadSeveralInFlight = false;
+        LogWriteAhead.Part part = writeAhead.prepare(active, reach, onlyRecords);
+        FlushTicket ticket = prepareAll(log.segments, log.endOffset, log.truncations.count(), nowMs, part);
+        ticket.include(reach);
+        return ticket;
+    }
+
+    private boolean isUnderWay() {
+        for (FlushTicket ticket : handedOut) {
+            if (!ticket.isOver()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private FlushTicket prepareAll(

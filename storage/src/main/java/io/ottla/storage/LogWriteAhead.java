@@ -25,10 +25,9 @@ final class LogWriteAhead {
     /**
      * What one flush does for a stamped segment.
      *
-     * @param bytes the segment's size when the flush was prepared
      * @param entry null if the flush fsyncs the segment itself
      */
-    record Part(SegmentStamp stamp, int bytes, WriteAheadLane.@Nullable Entry entry) {}
+    record Part(SegmentStamp stamp, FlushReach reach, WriteAheadLog.@Nullable Entry entry) {}
 
     LogWriteAhead(LogContext context, Path directory) {
         this.context = context;
@@ -37,7 +36,7 @@ final class LogWriteAhead {
 
     /** Gives the active segment a stamp if the log has none. Returns whether a stamp's name is not durable yet. */
     boolean stamp(Segment active) throws IOException {
-        if (stamp == null && context.writeAhead().lane().takesEntries()) {
+        if (stamp == null && context.writeAhead().takesEntries()) {
             try {
                 stamp = SegmentStamp.create(context, directory, active);
                 durableBytes = UNKNOWN;
@@ -57,14 +56,14 @@ final class LogWriteAhead {
      * @param onlyRecords whether nothing but the end of the active segment needs a flush
      */
     @Nullable
-    Part prepare(Segment active, boolean onlyRecords) {
+    Part prepare(Segment active, FlushReach reach, boolean onlyRecords) {
         if (stamp == null || stamp.isLimited() || stamp.baseOffset() != active.baseOffset()) {
             return null;
         }
         int length = active.size() - durableBytes;
-        WriteAheadLane lane = context.writeAhead().lane();
-        boolean enters = onlyRecords && length <= WriteAheadLog.MAX_ENTRY_BYTES && lane.takesEntries();
-        return new Part(stamp, active.size(), enters ? lane.add(stamp, durableBytes, length) : null);
+        WriteAheadLog shared = context.writeAhead();
+        boolean enters = onlyRecords && length <= WriteAheadLog.MAX_ENTRY_BYTES && shared.takesEntries();
+        return new Part(stamp, reach, enters ? shared.add(stamp, durableBytes, reach) : null);
     }
 
     /** Records a completed flush that was prepared after the last truncation, and deletes a stamp that is no longer needed. */
@@ -76,7 +75,7 @@ final class LogWriteAhead {
         if (stamp.isLimited() || stamp.isMissing() || stamp.baseOffset() < ticket.indexedTo()) {
             remove(stamp);
         } else if (part != null && part.stamp() == stamp) {
-            durableBytes = Math.max(durableBytes, part.bytes());
+            durableBytes = Math.max(durableBytes, part.reach().activeBytes());
         }
     }
 

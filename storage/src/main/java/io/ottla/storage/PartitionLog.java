@@ -159,6 +159,7 @@ public final class PartitionLog implements AutoCloseable {
             BatchHeader.assign(buffer, buffer.position(), 0, BatchHeader.NONE);
             return noSpace(log.directory);
         }
+        log.flush.produced();
         log.publish();
         boolean logAppendTime = log.config.timestampType() == TimestampType.LOG_APPEND_TIME;
         return new Appended(
@@ -417,7 +418,7 @@ public final class PartitionLog implements AutoCloseable {
         }
         try {
             return log.config.isDurable()
-                    ? withStart(log.flush.prepareAwaited(log.segments, log.endOffset, log.truncations.count(), nowMs))
+                    ? withStart(log.flush.prepareAwaited(log, nowMs))
                     : prepareFlush(nowMs);
         } catch (IOException failure) {
             throw log.failed("preparing a flush", failure);

@@ -5,6 +5,7 @@ import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.Io;
 import io.ottla.storage.disk.ReadFailedException;
+import io.ottla.storage.disk.SideBySide;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +42,7 @@ final class WriteAheadReplay {
     private static final Logger LOG = LoggerFactory.getLogger(WriteAheadReplay.class);
 
     private static final int BLOCK_BYTES = 4_096;
+    private static final int SEGMENTS_IN_A_LINE = 1_000;
 
     private final Disk disk;
     private final Path root;
@@ -58,18 +62,30 @@ final class WriteAheadReplay {
         this.root = root;
     }
 
-    /** Replays and deletes the write-ahead log of a locked directory, if it has one. */
-    static void run(Disk disk, Path root, DirectoryCheckpoints checkpoints) throws IOException {
+    /**
+     * Replays and deletes the write-ahead log of a locked directory. It also removes the stamps of a crashed process that wrote no entry,
+     * because each log would take two fsyncs for its own.
+     *
+     * @param threads how many segments are fsynced at once
+     */
+    static void run(Disk disk, Path root, DirectoryCheckpoints checkpoints, int threads) throws IOException {
         List<Path> files =
                 WriteAheadFile.paths(root).stream().filter(disk::exists).toList();
-        if (files.isEmpty()) {
+        if (files.isEmpty() && disk.exists(root.resolve(DirectoryCheckpoints.CLEAN_SHUTDOWN))) {
             return;
         }
         WriteAheadReplay replay = new WriteAheadReplay(disk, root);
-        replay.findStamps(checkpoints);
+        replay.findStamps(partition -> !files.isEmpty() && checkpoints.recoveryPoint(partition) > 0);
+        List<SegmentStamp.Found> stamps =
+                replay.stamps.values().stream().flatMap(List::stream).toList();
+        if (files.isEmpty() && stamps.isEmpty()) {
+            return;
+        }
+        LOG.info("{}: replaying {} files of the write-ahead log into {} segments", root, files.size(), stamps.size());
         for (Path file : files) {
             replay.byStamp(WriteAheadEntry.allIn(replay.read(file))).forEach(replay::writeBack);
         }
+        replay.forceOnce(stamps, threads);
         checkpoints.raiseRecoveryPoints(replay.durableBelow);
         List<TopicPartition> shortLogs = replay.findShortLogs(checkpoints);
         if (!shortLogs.isEmpty()) {
@@ -79,19 +95,40 @@ final class WriteAheadReplay {
             disk.delete(file);
         }
         disk.syncDirectory(root);
-        for (SegmentStamp.Found stamp :
-                replay.stamps.values().stream().flatMap(List::stream).toList()) {
+        for (SegmentStamp.Found stamp : stamps) {
             disk.delete(stamp.file());
         }
-        LOG.info("{}: replayed the write-ahead log for {} segments", root, replay.stamps.size());
+        LOG.info("{}: replayed the write-ahead log for {} segments", root, stamps.size());
     }
 
-    private void findStamps(DirectoryCheckpoints checkpoints) throws IOException {
+    private void forceOnce(List<SegmentStamp.Found> found, int threads) {
+        List<Path> segments = found.stream()
+                .map(SegmentStamp.Found::segment)
+                .distinct()
+                .sorted()
+                .filter(disk::exists)
+                .toList();
+        AtomicInteger forced = new AtomicInteger();
+        SideBySide.forEach(segments, threads, segment -> {
+            try (FileChannel channel = disk.open(segment, Disk.Mode.READ_WRITE)) {
+                Io.force(channel, segment);
+            } catch (IOException failure) {
+                throw notWrittenBack(segment, failure);
+            }
+            int count = forced.incrementAndGet();
+            if (count % SEGMENTS_IN_A_LINE == 0) {
+                LOG.info("{}: forced {} of {} segments", root, count, segments.size());
+            }
+        });
+    }
+
+    /** {@code mustBeListed} tells the logs whose folders must be readable. */
+    private void findStamps(Predicate<TopicPartition> mustBeListed) throws IOException {
         for (DirectoryEntry entry : disk.list(root)) {
             Optional<TopicPartition> partition = PartitionFolder.parse(entry.name());
             if (entry.directory() && partition.isPresent()) {
                 List<SegmentStamp.Found> found =
-                        stampsIn(root.resolve(entry.name()), checkpoints.recoveryPoint(partition.get()) > 0);
+                        stampsIn(root.resolve(entry.name()), mustBeListed.test(partition.get()));
                 found.forEach(stamp -> stamps.computeIfAbsent(stamp.id(), id -> new ArrayList<>())
                         .add(stamp));
                 if (found.isEmpty()) {
@@ -194,12 +231,15 @@ final class WriteAheadReplay {
                     durableBelow.merge(stamp.partition(), BatchHeader.baseOffset(entry.bytes(), 0), Math::max);
                 }
             }
-            Io.force(segment, stamp.segment());
         } catch (IOException failure) {
-            throw new StorageException(
-                    stamp.segment()
-                            + ": acknowledged records cannot be written back from the write-ahead log. Make room or allow writing, and keep the files write-ahead-*",
-                    failure);
+            throw notWrittenBack(stamp.segment(), failure);
         }
+    }
+
+    private static StorageException notWrittenBack(Path segment, IOException failure) {
+        return new StorageException(
+                segment
+                        + ": acknowledged records cannot be written back from the write-ahead log. Make room or allow writing, and keep the files write-ahead-*",
+                failure);
     }
 }

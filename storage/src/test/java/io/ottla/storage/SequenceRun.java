@@ -225,7 +225,6 @@ final class SequenceRun extends SequenceLog {
             directory.writeAhead().start(WRITE_AHEAD_BYTES, reclaims::add);
             if (startsBelowLevel5 <= 0) {
                 directory.useLastingNames();
-                directory.writeAhead().widen(WriteAheadLog.MAX_LANES, 1);
             }
             directory
                     .futures()

@@ -94,7 +94,7 @@ class WriteAheadFaultsTest {
     void noRoundFollowsAFailedFsync() {
         DurableLogs durable = started(disk, 40);
         refuse(FileAccess.FORCE, "write-ahead-0", "Input/output error");
-        durable.logs.forEach(log -> Fixture.append(log, batchWith(WriteAheadLane.ROUND_BYTES / 20)));
+        durable.logs.forEach(log -> Fixture.append(log, batchWith(WriteAheadLog.BUFFER_BYTES / 20)));
 
         assertThat(durable.logs.stream().map(log -> log.prepareDueFlush(NOW)).toList())
                 .allSatisfy(ticket -> assertThatThrownBy(ticket::force).matches(durable.directory::isFailedBy));
@@ -162,10 +162,11 @@ class WriteAheadFaultsTest {
         durable.write("second");
         durable.logs.remove(1).abandon();
         while (durable.write("more") > 0) {
-            assertThat(durable.background).hasSizeLessThan(2);
+            assertThat(durable.background).hasSizeLessThanOrEqualTo(2);
         }
         disk.refuseNextOpen();
         assertThatThrownBy(durable::runBackground).matches(failure -> !durable.directory.isFailedBy(failure));
+        durable.background.clear();
 
         durable.directory.checkpoint();
 
@@ -206,7 +207,7 @@ class WriteAheadFaultsTest {
     void aWrongBitAnywhereCostsOneEntryAndIsNoticed() {
         DurableLogs written = started(disk, 2);
         written.write("second");
-        int entryBytes = disk.content(FIRST_FILE).length / 2;
+        int entryBytes = WriteAheadEntry.HEADER_BYTES + Fixture.batch("second").sizeInBytes();
 
         for (int at = 0; at < entryBytes; at++) {
             InMemoryDisk damaged = new InMemoryDisk();

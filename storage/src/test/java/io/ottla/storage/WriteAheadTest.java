@@ -63,23 +63,6 @@ class WriteAheadTest {
                 .forEach(number -> assertThat(after.values(number)).containsExactly("0=first", "1=second"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1", "128, 1", "129, 2", "1000, 4"})
-    void onlyABacklogTakesFurtherLanes(int logs, int files) {
-        DurableLogs durable = started(disk, logs);
-        durable.directory.writeAhead().widen(WriteAheadLog.MAX_LANES, WriteAheadLog.BACKLOG);
-
-        assertThat(durable.write("second")).isEqualTo(logs);
-        Collections.reverse(durable.logs);
-        assertThat(durable.write("third")).isEqualTo(logs);
-
-        assertThat(WriteAheadFile.paths(ROOT)).filteredOn(disk::exists).hasSize(files);
-        DurableLogs after = afterPowerFailure(disk, logs);
-        IntStream.range(0, logs)
-                .forEach(number -> assertThat(after.values(number)).containsExactly("0=first", "1=second", "2=third"));
-        assertThat(ownFiles()).isEmpty();
-    }
-
     @Test
     void isNotUsedBeforeItIsStarted() {
         PartitionLog log = Fixture.open(Fixture.directory(disk), DURABLE);
@@ -102,7 +85,7 @@ class WriteAheadTest {
         int overhead = batchWith(bytes).sizeInBytes() - bytes;
         durable.logs.forEach(log -> Fixture.append(log, batchWith(bytes - overhead)));
 
-        assertThat(40 * bytes).isGreaterThan(2 * WriteAheadLane.ROUND_BYTES);
+        assertThat(40 * bytes).isGreaterThan(2 * WriteAheadLog.BUFFER_BYTES);
         assertThat(durable.flush()).isEqualTo(beyondLimit > 0 ? 0 : 40);
         assertThat(afterPowerFailure(disk, 40).logs).allMatch(log -> log.view().logEndOffset() == 2);
     }

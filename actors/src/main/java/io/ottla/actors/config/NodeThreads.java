@@ -1,7 +1,6 @@
 package io.ottla.actors.config;
 
 import io.ottla.limits.HeapAccount;
-import io.ottla.storage.WriteAheadLog;
 import java.util.Arrays;
 
 /**
@@ -15,7 +14,6 @@ import java.util.Arrays;
  * @param disk for recovery and deletion in each log directory
  * @param checks for an operator's check of the logs
  * @param leaderStreams fetch streams to each leader's node
- * @param writeAhead lanes of each log directory's write-ahead log
  */
 public record NodeThreads(
         int eventLoops,
@@ -24,8 +22,7 @@ public record NodeThreads(
         int network,
         int disk,
         int checks,
-        int leaderStreams,
-        int writeAhead) {
+        int leaderStreams) {
 
     /** The setting that is false for nodes that share a machine. */
     public static final String FOLLOW_CORES = "ottla.threads.follow.cores";
@@ -72,8 +69,7 @@ public record NodeThreads(
                         recovery > 0 ? recovery : most(2, wide / 2),
                         Math.min(MAX_WIDENED, chosen(settings, "background.threads"))),
                 most(1, Math.min(wide / 4, 8)),
-                Math.min(MAX_LEADER_STREAMS, most(1, streams, chosen(settings, "num.replica.fetchers"))),
-                most(1, Math.min(wide / 8, WriteAheadLog.MAX_LANES)));
+                Math.min(MAX_LEADER_STREAMS, most(1, streams, chosen(settings, "num.replica.fetchers"))));
     }
 
     /** The most producers that the REST proxy has for one user. */

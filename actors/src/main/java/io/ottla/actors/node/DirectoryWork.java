@@ -3,13 +3,16 @@ package io.ottla.actors.node;
 import io.ottla.actors.health.WarningSource;
 import io.ottla.actors.health.WorkWatch;
 import io.ottla.actors.health.state.Finding;
+import io.ottla.actors.health.state.SlowFsyncs;
 import io.ottla.actors.health.state.WarningKind;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.DiskWatch;
+import io.ottla.storage.disk.Fsyncs;
 import io.ottla.storage.disk.Slowness;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,12 +20,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The background jobs of one log directory, and their warnings. The jobs run on the directory's threads and throw what the disk
  * throws. Thread-safe.
  */
 final class DirectoryWork implements WarningSource {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryWork.class);
     private static final int MAX_FAILED_DELETIONS = 10_000;
 
     private final LogDirectory directory;
@@ -38,6 +44,8 @@ final class DirectoryWork implements WarningSource {
     private final Slowness slowness = new Slowness();
     private volatile @Nullable Finding stall;
     private volatile boolean hangs;
+    private final SlowFsyncs slowFsyncs = new SlowFsyncs();
+    private volatile @Nullable Finding slowFsync;
 
     DirectoryWork(LogDirectory directory) {
         this.directory = directory;
@@ -70,6 +78,27 @@ final class DirectoryWork implements WarningSource {
     /** Whether the directory is stalled by a call that has not returned, as opposed to slow calls. */
     boolean hangs() {
         return hangs;
+    }
+
+    /** Looks at the time of the last fsyncs, and measures some itself where those do not tell. About once a second, by one thread at a time. */
+    void timeFsyncs() {
+        Fsyncs fsyncs = directory.watch().fsyncs();
+        boolean isFirst = slowFsyncs.isUnmeasured();
+        if (slowFsyncs.needsProbe(fsyncs.awaited())) {
+            directory.timeFsyncs();
+        }
+        Duration typical = Duration.ofNanos(fsyncs.typicalNanos());
+        if (isFirst) {
+            LOG.info("{}: an fsync takes {} ms", directory.path(), typical.toNanos() / 100_000 / 10.0);
+        }
+        slowFsync = slowFsyncs.look(typical, fsyncs.awaited())
+                ? Finding.of(
+                        WarningKind.SLOW_FSYNC,
+                        directory.path().toString(),
+                        "an fsync takes " + typical.toMillis() + " ms, and each acknowledgement waits for one;"
+                                + " use a faster volume, or take load from this one",
+                        0)
+                : null;
     }
 
     void checkpoint() {
@@ -144,6 +173,7 @@ final class DirectoryWork implements WarningSource {
         String path = directory.path().toString();
         disk.finding(WarningKind.LOG_DIRECTORY, path, nowMs).ifPresent(found);
         Optional.ofNullable(stall).ifPresent(found);
+        Optional.ofNullable(slowFsync).ifPresent(found);
         checkpoints.finding(WarningKind.FLUSH, path, nowMs).ifPresent(found);
         deletions.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);
         unclaimed.finding(WarningKind.RETENTION, path, nowMs).ifPresent(found);

@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,8 +29,8 @@ final class DiskOfNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskOfNode.class);
     private static final int READ_THREADS = 8;
 
-    /** A file system commits the fsyncs that wait at the same time together. */
-    private static final int FLUSH_THREADS = 16;
+    /** A file system commits the fsyncs that wait at the same time together. After a failover, hundreds of logs need three each. */
+    private static final int FLUSH_THREADS = 64;
 
     /** The most logs whose notes one {@link #tend} migrates. Each takes three fsyncs, and a directory is tended about once a second. */
     private static final int MIGRATIONS_AT_A_TIME = 10;
@@ -44,8 +43,9 @@ final class DiskOfNode implements AutoCloseable {
     private final DirectoryWork work;
     private final ExecutorService disk;
     private final ExecutorService flushes;
-    private final List<ExecutorService> writeAhead;
-    private final List<FlushRounds> rounds;
+    private final ExecutorService writeAhead;
+    private final FlushRounds rounds;
+    private final ExecutorService reclaims;
     private final ExecutorService writeBack;
     private final ExecutorService reads;
     private final AtomicBoolean tending = new AtomicBoolean();
@@ -54,16 +54,15 @@ final class DiskOfNode implements AutoCloseable {
     private volatile double usedPercent;
     private volatile Consumer<Throwable> onFailure = failure -> {};
 
-    DiskOfNode(int number, LogDirectory directory, int recoveryThreads, int lanes) {
+    DiskOfNode(int number, LogDirectory directory, int recoveryThreads) {
         this.number = number;
         this.directory = directory;
         this.work = new DirectoryWork(directory);
         this.disk = pool("ottla-disk-" + number, recoveryThreads, this::workFailed);
         this.flushes = awaitedPool("ottla-flush-" + number, FLUSH_THREADS);
-        this.writeAhead = Stream.generate(() -> awaitedPool("ottla-write-ahead-" + number, 1))
-                .limit(lanes)
-                .toList();
-        this.rounds = writeAhead.stream().map(FlushRounds::new).toList();
+        this.writeAhead = awaitedPool("ottla-write-ahead-" + number, 1);
+        this.rounds = new FlushRounds(writeAhead, directory.writeAhead()::gather);
+        this.reclaims = pool("ottla-reclaim-" + number, WriteAheadLog.RECLAIMS_AT_ONCE, this::workFailed);
         this.reads = awaitedPool("ottla-read-" + number, READ_THREADS);
         this.writeBack = pool("ottla-write-back-" + number, 1, this::workFailed);
         directory.leftOver().forEach(this::execute);
@@ -124,15 +123,11 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     PartitionActor.DiskThreads threads() {
-        return new PartitionActor.DiskThreads(this::execute, flushes, rounds::get, writeBack);
+        return new PartitionActor.DiskThreads(this::execute, flushes, rounds, writeBack);
     }
 
     void startWriteAhead() {
-        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, writeBack);
-    }
-
-    void widenWriteAhead() {
-        directory.writeAhead().widen(rounds.size(), WriteAheadLog.BACKLOG);
+        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, reclaims);
     }
 
     /** The threads for reads that clients wait for. */
@@ -141,8 +136,8 @@ final class DiskOfNode implements AutoCloseable {
     }
 
     /**
-     * Maintains the disk reserve, and migrates the notes of a few logs. Does nothing while the last run has not ended, as on a hanging
-     * disk.
+     * Maintains the disk reserve, migrates the notes of a few logs, and looks at the time of fsyncs. Does nothing while the last run has
+     * not ended, as on a hanging disk.
      */
     void tend() {
         if (!failed && tending.compareAndSet(false, true)) {
@@ -150,6 +145,7 @@ final class DiskOfNode implements AutoCloseable {
                 try {
                     directory.tendReserve();
                     directory.migrateNotes(MIGRATIONS_AT_A_TIME);
+                    work.timeFsyncs();
                 } finally {
                     tending.set(false);
                 }
@@ -165,7 +161,7 @@ final class DiskOfNode implements AutoCloseable {
     /** A stalled directory is not asked, so its sizes are unknown. */
     LogDirs.Description describe() {
         return work.isStalled() && !failed
-                ? new LogDirs.Description(directory.path().toString(), false, -1, -1)
+                ? new LogDirs.Description(directory.path().toString(), false, -1, -1, directory.watch().fsyncs())
                 : describe(directory::totalBytes);
     }
 
@@ -182,7 +178,7 @@ final class DiskOfNode implements AutoCloseable {
         }
         try {
             return new LogDirs.Description(
-                    directory.path().toString(), false, totalBytes.getAsLong(), directory.usableBytes());
+                    directory.path().toString(), false, totalBytes.getAsLong(), directory.usableBytes(), directory.watch().fsyncs());
         } catch (StorageException failure) {
             tellIfDiskFailed(failure);
             return offline();
@@ -195,12 +191,9 @@ final class DiskOfNode implements AutoCloseable {
 
     @Override
     public void close() {
-        boolean flushed = finish(flushes);
-        boolean writtenAhead = writeAhead.stream().filter(DiskOfNode::finish).count() == writeAhead.size();
-        boolean written = finish(writeBack);
-        boolean read = finish(reads);
-        boolean done = finish(disk);
-        if (!flushed || !writtenAhead || !written || !read || !done) {
+        // Each pool ends before those to which it hands work.
+        List<ExecutorService> pools = List.of(writeAhead, flushes, reclaims, writeBack, reads, disk);
+        if (pools.stream().filter(DiskOfNode::finish).count() < pools.size()) {
             throw new IllegalStateException("threads are still at work on the log directory " + directory.path());
         }
         try {

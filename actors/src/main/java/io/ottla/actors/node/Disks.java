@@ -72,7 +72,7 @@ public final class Disks implements AutoCloseable {
 
     /** Manages these directories, which are in the order of {@code log.dirs}. */
     public Disks(List<LogDirectory> directories, int recoveryThreads) {
-        this(directories, List.of(), recoveryThreads, 1, directories.size(), HeldLogs.unknown());
+        this(directories, List.of(), recoveryThreads, directories.size(), HeldLogs.unknown());
     }
 
     /**
@@ -81,7 +81,6 @@ public final class Disks implements AutoCloseable {
      * @param directories the directories that could be opened, in the order of {@code log.dirs}
      * @param absent the directories that could not be opened
      * @param recoveryThreads threads of each for recovery, deletion and reads
-     * @param writeAheadLanes the most lanes of each write-ahead log
      * @param moveThreads threads that move replicas between them
      * @param held the logs that the node has had; closed with the directories
      */
@@ -89,13 +88,12 @@ public final class Disks implements AutoCloseable {
             List<LogDirectory> directories,
             List<Path> absent,
             int recoveryThreads,
-            int writeAheadLanes,
             int moveThreads,
             HeldLogs held) {
         this.held = held;
         List<DiskOfNode> made = new ArrayList<>();
         for (int i = 0; i < directories.size(); i++) {
-            made.add(new DiskOfNode(i, directories.get(i), recoveryThreads, writeAheadLanes));
+            made.add(new DiskOfNode(i, directories.get(i), recoveryThreads));
         }
         disks = List.copyOf(made);
         this.absent = List.copyOf(absent);
@@ -419,9 +417,6 @@ public final class Disks implements AutoCloseable {
         }
         if (image.allows(Capability.WRITE_AHEAD_LOG)) {
             disks.forEach(DiskOfNode::startWriteAhead);
-        }
-        if (image.allows(Capability.WRITE_AHEAD_LANES)) {
-            disks.forEach(DiskOfNode::widenWriteAhead);
         }
     }
 

@@ -17,10 +17,12 @@ public final class FlushRounds implements Executor {
     private final Queue<Runnable> flushes = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Executor thread;
+    private final Runnable gather;
     private final Runnable wake = this::wake;
 
-    /** Creates an executor that runs its rounds on this single thread. */
-    public FlushRounds(Executor thread) {
+    /** Creates an executor that runs its rounds on this single thread. {@code gather} may wait there for more flushes before a round. */
+    public FlushRounds(Executor thread, Runnable gather) {
+        this.gather = gather;
         this.thread = thread;
     }
 
@@ -42,6 +44,7 @@ public final class FlushRounds implements Executor {
     }
 
     private void round() {
+        gather.run();
         scheduled.set(false);
         List<Runnable> round = new ArrayList<>();
         for (Runnable flush = flushes.poll(); flush != null; flush = flushes.poll()) {

@@ -1,12 +1,10 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.health.WorkWatch;
-import io.ottla.actors.reply.Stages;
 import io.ottla.storage.FlushTicket;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.disk.StorageException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -74,11 +72,35 @@ final class Flushes {
         demanded = false;
         FlushTicket ticket = watch.step(() -> whole ? log.prepareFlush(now) : log.prepareDueFlush(now));
         LogDirectory directory = replica.home().directory();
-        Executor threads = replica.flushes(ticket, areAwaited() || awaitsCut());
-        var unused = CompletableFuture.runAsync(
-                        () -> watch.run(ticket::force), job -> replica.host().runInBackground(threads, 0, job))
-                .whenComplete(
-                        (done, failure) -> report(ticket, directory, failure == null ? null : Stages.unwrap(failure)));
+        Executor ownThreads = replica.flushes(areAwaited() || awaitsCut());
+        Runnable force = () -> force(ticket, watch, directory);
+        if (ticket.isWrittenAhead()) {
+            // A refused entry must not hold up the one thread that all logs share.
+            submit(replica.home().threads().writeAhead(), ticket, directory, () -> {
+                if (ticket.needsOwnFsync()) {
+                    submit(ownThreads, ticket, directory, force);
+                } else {
+                    force.run();
+                }
+            });
+        } else {
+            submit(ownThreads, ticket, directory, force);
+        }
+    }
+
+    private void submit(Executor threads, FlushTicket ticket, LogDirectory directory, Runnable job) {
+        replica.host().runInBackground(threads, 0, () -> {
+            try {
+                job.run();
+            } catch (RuntimeException | Error failure) {
+                report(ticket, directory, failure);
+            }
+        });
+    }
+
+    private void force(FlushTicket ticket, WorkWatch watch, LogDirectory directory) {
+        watch.run(ticket::force);
+        report(ticket, directory, null);
     }
 
     private void report(FlushTicket ticket, LogDirectory directory, @Nullable Throwable failure) {

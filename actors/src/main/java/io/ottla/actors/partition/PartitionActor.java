@@ -25,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
 
@@ -224,13 +223,13 @@ public final class PartitionActor {
      *
      * @param disk recovery, deletion, reads of cold files
      * @param flushes fsyncs that acknowledgements wait for
-     * @param writeAhead the flushes that share one fsync of the write-ahead log, by lane
+     * @param writeAhead the flushes that share one fsync of the write-ahead log
      * @param writeBack all other fsyncs, which may be large
      */
-    public record DiskThreads(Executor disk, Executor flushes, IntFunction<Executor> writeAhead, Executor writeBack) {
+    public record DiskThreads(Executor disk, Executor flushes, Executor writeAhead, Executor writeBack) {
         /** Uses one executor for all fsyncs. */
         public DiskThreads(Executor disk, Executor flushes) {
-            this(disk, flushes, lane -> flushes, flushes);
+            this(disk, flushes, flushes, flushes);
         }
     }
 }

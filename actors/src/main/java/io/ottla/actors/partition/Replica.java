@@ -1,6 +1,5 @@
 package io.ottla.actors.partition;
 
-import io.ottla.storage.FlushTicket;
 import io.ottla.storage.LogView;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.append.AppendResult;
@@ -55,10 +54,7 @@ record Replica(
     }
 
     /** The threads for an fsync. They are separate from the disk threads, so that a recovery never delays an acknowledgement. */
-    Executor flushes(FlushTicket ticket, boolean awaited) {
-        if (ticket.isWrittenAhead()) {
-            return home().threads().writeAhead().apply(ticket.lane());
-        }
+    Executor flushes(boolean awaited) {
         return awaited ? home().threads().flushes() : home().threads().writeBack();
     }
 

@@ -14,21 +14,21 @@ class NodeThreadsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1   | 1024 | ''                                         | 1 1 2 1 2 1 1 1
-            2   | 1024 | ''                                         | 2 2 2 1 2 1 1 1
-            2   | 1024 | num.network.threads=3 num.io.threads=8     | 2 2 2 1 2 1 1 1
-            8   | 1024 | ''                                         | 8 8 8 4 4 2 2 1
-            32  | 1024 | ''                                         | 32 32 32 16 16 8 8 4
-            32  | 1024 | num.network.threads=3 num.io.threads=8     | 32 32 32 16 16 8 8 4
-            32  | 1024 | ottla.threads.follow.cores=false           | 3 8 16 8 2 1 1 1
-            32  | 256  | ''                                         | 10 10 16 8 5 2 2 1
-            128 | 8192 | ''                                         | 128 64 128 64 64 8 8 4
-            32  | 1024 | num.network.threads=2                      | 2 32 32 16 16 8 8 4
-            32  | 1024 | num.network.threads=8 num.io.threads=16    | 24 32 32 16 16 8 8 4
-            32  | 1024 | num.recovery.threads.per.data.dir=1        | 32 32 32 16 1 8 8 4
-            32  | 1024 | max.connections.per.ip=20                  | 32 32 32 16 16 8 1 4
-            2   | 1024 | num.io.threads=16 num.replica.fetchers=4   | 2 16 2 1 2 1 4 1
-            2   | 1024 | background.threads=6 group.coordinator.threads=5 | 2 2 5 1 6 1 1 1
+            1   | 1024 | ''                                         | 1 1 2 1 2 1 1
+            2   | 1024 | ''                                         | 2 2 2 1 2 1 1
+            2   | 1024 | num.network.threads=3 num.io.threads=8     | 2 2 2 1 2 1 1
+            8   | 1024 | ''                                         | 8 8 8 4 4 2 2
+            32  | 1024 | ''                                         | 32 32 32 16 16 8 8
+            32  | 1024 | num.network.threads=3 num.io.threads=8     | 32 32 32 16 16 8 8
+            32  | 1024 | ottla.threads.follow.cores=false           | 3 8 16 8 2 1 1
+            32  | 256  | ''                                         | 10 10 16 8 5 2 2
+            128 | 8192 | ''                                         | 128 64 128 64 64 8 8
+            32  | 1024 | num.network.threads=2                      | 2 32 32 16 16 8 8
+            32  | 1024 | num.network.threads=8 num.io.threads=16    | 24 32 32 16 16 8 8
+            32  | 1024 | num.recovery.threads.per.data.dir=1        | 32 32 32 16 1 8 8
+            32  | 1024 | max.connections.per.ip=20                  | 32 32 32 16 16 8 1
+            2   | 1024 | num.io.threads=16 num.replica.fetchers=4   | 2 16 2 1 2 1 4
+            2   | 1024 | background.threads=6 group.coordinator.threads=5 | 2 2 5 1 6 1 1
             """)
     void theCountsFollowCoresHeapAndSettings(int cores, long heapMiB, String settings, String counts) {
         assertThat(counts(cores, heapMiB, settings)).map(String::valueOf).containsExactly(counts.split(" ", -1));
@@ -76,7 +76,6 @@ class NodeThreadsTest {
                 threads.network(),
                 threads.disk(),
                 threads.checks(),
-                threads.leaderStreams(),
-                threads.writeAhead());
+                threads.leaderStreams());
     }
 }

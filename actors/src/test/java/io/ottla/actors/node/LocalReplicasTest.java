@@ -244,7 +244,6 @@ class LocalReplicasTest {
                 missing,
                 1,
                 1,
-                1,
                 HeldLogs.unknown());
     }
 

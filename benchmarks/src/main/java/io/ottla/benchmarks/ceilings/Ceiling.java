@@ -34,7 +34,7 @@ record Ceiling(List<Pool> pools, double pauseMicros) {
             "kafka-producer-network-thread-ottla-rest-producer",
             OTTLA.producers(),
             "ottla-write-ahead",
-            OTTLA.writeAhead());
+            1);
 
     /** Threads whose names differ only in numbers. {@code limitingMicros} is the part of the work that one of them must do. */
     record Pool(String name, double micros, double busiestMicros, double limitingMicros) {}

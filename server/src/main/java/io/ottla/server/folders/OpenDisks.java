@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class OpenDisks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OpenDisks.class);
 
+    /** They wait for the disk, so their number does not follow the cores. */
+    private static final int OPENING_THREADS = 32;
+
     private final List<Path> logDirs;
     private final Disks disks;
     private final long cleanShutdownEpoch;
@@ -49,7 +52,7 @@ public final class OpenDisks implements AutoCloseable {
                         HeapShare.ONE_REPLAY.count(ProducerStates.PRODUCER_BYTES, Integer.MAX_VALUE)),
                 HeapAccount.OF_PROCESS,
                 true,
-                threads.disk());
+                Math.max(OPENING_THREADS, threads.disk()));
         List<LogDirectory> opened = new ArrayList<>();
         List<Path> logDirs = found.logDirs();
         List<Path> absent = new ArrayList<>(found.absent());
@@ -70,7 +73,6 @@ public final class OpenDisks implements AutoCloseable {
                 opened,
                 absent,
                 threads.disk(),
-                threads.writeAhead(),
                 settings.findString("num.replica.alter.log.dirs.threads")
                         .map(Integer::valueOf)
                         .orElse(opened.size()),

@@ -17,6 +17,7 @@ import io.ottla.protocol.metrics.LatencyHistogram;
 import io.ottla.protocol.metrics.RequestMetrics;
 import io.ottla.protocol.outbound.RemoteHighWatermarks;
 import io.ottla.protocol.outbound.connection.Sockets;
+import io.ottla.storage.disk.Fsyncs;
 import io.ottla.tier.TierAdmin;
 import io.ottla.web.metrics.BrokerStats;
 import io.ottla.web.metrics.BrokerStats.Cluster;
@@ -205,11 +206,20 @@ public final class NodeStats implements BrokerStats {
             if (directory.failed()) {
                 failed++;
             } else if (directory.totalBytes() > 0 && directory.usableBytes() >= 0) {
-                volumes.put(directory.path(), new Volume(directory.totalBytes(), directory.usableBytes()));
+                volumes.put(directory.path(), new Volume(directory.totalBytes(), directory.usableBytes(), totals(directory.fsyncs())));
             }
         }
         ProcessIo process = ProcessIo.read(ProcessIo.OF_THIS_PROCESS);
         return new Disks(failed, volumes, process.counter("read_bytes"), process.counter("write_bytes"));
+    }
+
+    private static Map<String, FsyncTotal> totals(Fsyncs fsyncs) {
+        Map<String, FsyncTotal> totals = new HashMap<>();
+        for (Fsyncs.Kind kind : Fsyncs.Kind.values()) {
+            Fsyncs.Total total = fsyncs.total(kind);
+            totals.put(kind.label(), new FsyncTotal(total.count(), total.nanos() / 1e9));
+        }
+        return totals;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.ottla.storage.directory;
 
+import io.ottla.storage.DirectoryCheckpoints;
 import io.ottla.storage.disk.AtomicFile;
 import io.ottla.storage.disk.Disk;
 import java.io.IOException;
@@ -7,7 +8,7 @@ import java.nio.file.Path;
 
 /** The marker of a clean shutdown: while it is there, every log was flushed and nothing has been written since. */
 final class CleanShutdownFile {
-    static final String NAME = ".kafka_cleanshutdown";
+    static final String NAME = DirectoryCheckpoints.CLEAN_SHUTDOWN;
 
     private static final String CONTENT = "{\"version\":0,\"brokerEpoch\":-1}";
 

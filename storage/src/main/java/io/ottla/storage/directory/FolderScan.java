@@ -6,6 +6,7 @@ import io.ottla.storage.PartitionFolder;
 import io.ottla.storage.PartitionMetadataFile;
 import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.disk.DirectoryEntry;
+import io.ottla.storage.disk.SideBySide;
 import io.ottla.storage.disk.StorageException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -39,6 +40,7 @@ final class FolderScan {
     private final List<Deletion> leftOver = new ArrayList<>();
     private final Set<TopicPartition> denied = new HashSet<>();
     private final Set<TopicPartition> neverFlushed = new HashSet<>();
+    private int emptyFolders;
 
     FolderScan(LogDirectory directory, LogContext context, boolean cleanBefore) {
         this.directory = directory;
@@ -62,25 +64,20 @@ final class FolderScan {
                 }
             }
         }
+        if (emptyFolders > 0) {
+            LOG.info("{}: removed {} folders of new partitions that had no records", context.root(), emptyFolders);
+        }
     }
 
     /** Reads the folders side by side. It changes nothing, and leaves each folder that is not a plain log to {@link #findOrFinishOff}. */
     private Map<String, FoundLog> findIntact(List<DirectoryEntry> entries) {
         Map<String, FoundLog> intact = new ConcurrentHashMap<>();
-        int threads = Math.min(context.options().scanThreads(), entries.size() / FOLDERS_PER_THREAD);
-        Queue<DirectoryEntry> left = new ConcurrentLinkedQueue<>(entries);
-        Runnable scan = () -> {
-            for (DirectoryEntry entry = left.poll(); entry != null; entry = left.poll()) {
-                String name = entry.name();
-                PartitionFolder.parse(name)
-                        .flatMap(log -> readIntact(log, name))
-                        .ifPresent(log -> intact.put(name, log));
-            }
-        };
-        Stream.generate(() -> CompletableFuture.runAsync(scan, task -> new Thread(task, "ottla-folder-scan").start()))
-                .limit(threads > 1 ? threads : 0)
-                .toList()
-                .forEach(CompletableFuture::join);
+        int threads = Math.min(context.options().openingThreads(), entries.size() / FOLDERS_PER_THREAD);
+        if (threads > 1) {
+            SideBySide.forEach(entries, threads, entry -> PartitionFolder.parse(entry.name())
+                    .flatMap(log -> readIntact(log, entry.name()))
+                    .ifPresent(log -> intact.put(entry.name(), log)));
+        }
         return intact;
     }
 
@@ -149,7 +146,11 @@ final class FolderScan {
                     && PartitionMetadataFile.isTorn(context.disk(), folder)) {
                 neverFlushed.add(partition.get());
             }
-            LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
+            if (isNewAndEmpty(partition.get(), folder)) {
+                emptyFolders++;
+            } else {
+                LOG.warn("{}: no intact {}, so its topic is unknown", folder, PartitionMetadataFile.NAME);
+            }
         } else if (lacksSegments(partition.get(), folder)) {
             LOG.warn("{}: no segment is left, so the folder does not count as a log", folder);
         } else {
@@ -157,6 +158,13 @@ final class FolderScan {
             return;
         }
         directory.strays().keep(partition.get(), folder);
+    }
+
+    /** Whether a power failure has come before the partition's first record. */
+    private boolean isNewAndEmpty(TopicPartition partition, Path folder) throws IOException {
+        return !cleanBefore
+                && context.checkpoints().recoveryPoint(partition) == 0
+                && directory.strays().isEmpty(folder);
     }
 
     /** Whether the folder has wrongly lost all segments. A log that crashed while it restarted at a later offset may have none. */

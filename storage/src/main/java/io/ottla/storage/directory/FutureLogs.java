@@ -59,7 +59,7 @@ public final class FutureLogs {
         return List.copyOf(found);
     }
 
-    /** Creates an empty copy that starts at the source's local start offset. */
+    /** Creates an empty copy that starts at the source's local start offset. From then on, a start after a power failure finds it. */
     public FutureLog create(TopicPartition partition, Uuid topicId, LogConfig config, LogView source, long nowMs) {
         Path folder = context.root().resolve(PartitionFolder.futureName(partition));
         try {
@@ -72,6 +72,7 @@ public final class FutureLogs {
         LogOpening opening = new LogOpening(partition, topicId, folder, 0, start, start, false, false);
         FutureLog future = new FutureLog(PartitionLog.open(context, opening, config, nowMs));
         open.add(future);
+        future.flush(nowMs);
         return future;
     }
 
@@ -120,7 +121,7 @@ public final class FutureLogs {
         Path folder = context.root().resolve(PartitionFolder.name(log.partition()));
         try {
             mark(future.folder(), number, from);
-            context.checkpoints().forgetForGood(log.partition());
+            directory.forgetForGood(log.partition());
             context.checkpoints().raiseLogStart(log.partition(), log.view().localStartOffset());
             context.disk().rename(future.folder(), folder);
             context.disk().syncDirectory(context.root());
@@ -196,6 +197,7 @@ public final class FutureLogs {
         if (topicId.isPresent()) {
             found.add(new FoundFuture(topicId.get(), partition, folder));
         } else {
+            LOG.warn("{}: a move between log directories had only just begun, and is dropped; begin it again", folder);
             directory.deleteFolder(folder);
         }
     }

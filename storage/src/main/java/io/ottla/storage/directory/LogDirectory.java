@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * recovery-point-offset-checkpoint    below it, everything is on disk
  * log-start-offset-checkpoint
  * replication-offset-checkpoint       high watermarks
- * write-ahead-0 to write-ahead-7       see {@link WriteAheadLog}; never there after a clean shutdown
+ * write-ahead-0, write-ahead-1        see {@link WriteAheadLog}; never there after a clean shutdown
  * topic-0/                            see {@link PartitionLog}
  * </pre>
  *
@@ -75,6 +76,8 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> denied;
     private final List<Deletion> leftOver;
     private final Object checking = new Object();
+    private final AtomicLong renames = new AtomicLong();
+    private final AtomicLong forcedRenames = new AtomicLong();
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
 
@@ -223,6 +226,17 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /** Makes two fsyncs that count like those of producers, so that an idle disk has a time too. A failure is left to the logs' own calls. */
+    public void timeFsyncs() {
+        try {
+            DiskWatch.whileClientsWait(() -> {
+                boolean unused = works();
+            });
+        } catch (IOException unexpected) {
+            throw new StorageException(path + ": probing the disk failed", unexpected);
+        }
+    }
+
     /**
      * Opens a partition's log, with recovery if needed, or creates it. The log must not be open already. A log with the same name but another
      * topic id is {@link StrayLogs set aside}.
@@ -276,7 +290,7 @@ public final class LogDirectory implements AutoCloseable {
         return log;
     }
 
-    /** Durably removes a partition by renaming its folder, and returns the deletion of its files. */
+    /** Removes a partition by renaming its folder, and returns the deletion of its files. Until that runs, a power failure may undo the rename. */
     public Deletion deleteLog(PartitionLog log) {
         log.markGone();
         return delete(log.partition(), log.directory());
@@ -431,7 +445,7 @@ public final class LogDirectory implements AutoCloseable {
                     folder + ": permission denied; make the node's user its owner, and restart the node");
         }
         try {
-            checkpoints.forgetForGood(partition);
+            forgetForGood(partition);
             DiskWatch.whileClientsWait(() -> context.disk().createDirectories(folder));
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
@@ -442,16 +456,40 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /** Call before a partition gets a new folder here. No power failure then brings back an earlier one, or its checkpoints. */
+    void forgetForGood(TopicPartition partition) throws IOException {
+        forceRenames(renames.get());
+        checkpoints.forgetForGood(partition);
+    }
+
     private Deletion delete(TopicPartition partition, Path folder) {
         forget(partition);
         Path doomed = path.resolve(PartitionFolder.deletedName(partition));
         try {
             context.disk().rename(folder, doomed);
-            context.disk().syncDirectory(path);
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition cannot be deleted", failure);
         }
-        return deletionOf(doomed);
+        long number = renames.incrementAndGet();
+        return new Deletion(doomed.toString(), 0, () -> {
+            forceRenames(number);
+            deletionOf(doomed).run();
+        });
+    }
+
+    /** Makes the renames of deleted folders durable, up to this one. The partitions of a deleted topic share the fsync. */
+    private void forceRenames(long number) {
+        synchronized (forcedRenames) {
+            if (forcedRenames.get() < number) {
+                long covered = renames.get();
+                try {
+                    context.disk().syncDirectory(path);
+                } catch (IOException failure) {
+                    throw new StorageException(path + ": a partition cannot be deleted", failure);
+                }
+                forcedRenames.set(covered);
+            }
+        }
     }
 
     Deletion deletionOf(Path doomed) {

@@ -132,7 +132,7 @@ public final class StrayLogs {
     private void rename(TopicPartition partition, Path folder, String name) {
         try {
             // A folder without records is deleted. Records that were never flushed were never promised to be durable.
-            if (context.disk().list(folder).stream().allMatch(StrayLogs::isOwnAndWithoutRecords)) {
+            if (isEmpty(folder)) {
                 directory.deleteFolder(folder);
                 return;
             }
@@ -150,6 +150,11 @@ public final class StrayLogs {
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition cannot be renamed", failure);
         }
+    }
+
+    /** Whether the folder has no records, and no foreign files. */
+    boolean isEmpty(Path folder) throws IOException {
+        return context.disk().list(folder).stream().allMatch(StrayLogs::isOwnAndWithoutRecords);
     }
 
     private static boolean isOwnAndWithoutRecords(DirectoryEntry entry) {

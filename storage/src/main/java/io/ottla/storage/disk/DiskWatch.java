@@ -16,10 +16,15 @@ public final class DiskWatch {
     /** The most calls that are tracked at once. A further call is not watched, because enough others then show the hang. */
     static final int PLACES = 128;
 
+    /** What the names of the write-ahead log's files begin with. */
+    public static final String WRITE_AHEAD = "write-ahead-";
+
     private static final int UNWATCHED = -1;
     private static final ThreadLocal<Boolean> AWAITED = ThreadLocal.withInitial(() -> false);
 
     private final AtomicReferenceArray<@Nullable Call> calls = new AtomicReferenceArray<>(PLACES);
+
+    private final Fsyncs fsyncs = new Fsyncs();
 
     /** A call that has not returned; {@code action} is what it does, such as "reading". */
     public record Waiting(String action, Path file, long waitedMs) {}
@@ -93,6 +98,26 @@ public final class DiskWatch {
         if (place != UNWATCHED) {
             calls.setRelease(place, null);
         }
+    }
+
+    /** The fsyncs that have returned. */
+    public Fsyncs fsyncs() {
+        return fsyncs;
+    }
+
+    /** Runs and counts an fsync, and watches it only if clients wait for this thread. */
+    void force(Path file, Change fsync) throws IOException {
+        boolean awaited = AWAITED.get();
+        int place = awaited ? begin("forcing", file) : UNWATCHED;
+        long startNanos = System.nanoTime();
+        try {
+            fsync.run();
+        } finally {
+            end(place);
+        }
+        boolean shared = String.valueOf(file.getFileName()).startsWith(WRITE_AHEAD);
+        Fsyncs.Kind ofOne = awaited ? Fsyncs.Kind.OWN : Fsyncs.Kind.BACKGROUND;
+        fsyncs.add(shared ? Fsyncs.Kind.SHARED : ofOne, System.nanoTime() - startNanos);
     }
 
     /** Runs a call, and watches it only if clients wait for this thread. */

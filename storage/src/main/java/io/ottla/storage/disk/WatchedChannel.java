@@ -62,10 +62,7 @@ final class WatchedChannel extends FileChannel {
     @Override
     public void force(boolean metaData) throws IOException {
         try {
-            watch.ifAwaited("forcing", file, () -> {
-                channel.force(metaData);
-                return file;
-            });
+            watch.force(file, () -> channel.force(metaData));
         } catch (IOException failure) {
             FailedForce.mark(disk, file, failure);
             throw failure;

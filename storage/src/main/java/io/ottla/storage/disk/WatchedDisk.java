@@ -59,7 +59,7 @@ public record WatchedDisk(Disk disk, DiskWatch watch, LastingNames names) implem
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        change("forcing", directory, () -> disk.syncDirectory(directory));
+        watch.force(directory, () -> disk.syncDirectory(directory));
     }
 
     @Override

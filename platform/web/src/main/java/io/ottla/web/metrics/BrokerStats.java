@@ -236,8 +236,11 @@ public interface BrokerStats {
     record Disks(
             int offlineDirectories, Map<String, Volume> volumes, OptionalLong readBytes, OptionalLong writtenBytes) {}
 
-    /** The file system of a log directory, and how much of it the node can still write to. */
-    record Volume(long sizeBytes, long freeBytes) {}
+    /** The file system of a log directory, how much of it the node can still write to, and the directory's fsyncs by kind. */
+    record Volume(long sizeBytes, long freeBytes, Map<String, FsyncTotal> fsyncs) {}
+
+    /** How many fsyncs have ended, and the sum of their times. */
+    record FsyncTotal(long count, double seconds) {}
 
     /**
      * One replica's log.

@@ -1,6 +1,7 @@
 package io.ottla.web.metrics;
 
 import io.ottla.web.metrics.BrokerStats.Disks;
+import io.ottla.web.metrics.BrokerStats.FsyncTotal;
 import io.ottla.web.metrics.BrokerStats.Replicas;
 import io.ottla.web.metrics.BrokerStats.Volume;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -16,6 +17,10 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
     void gather(Families families) {
         Map<Labels, Volume> volumes = new HashMap<>();
         disks.volumes().forEach((path, volume) -> volumes.put(Labels.of("logdirectory", path), volume));
+        Map<Labels, FsyncTotal> fsyncs = new HashMap<>();
+        disks.volumes()
+                .forEach((path, volume) -> volume.fsyncs()
+                        .forEach((kind, total) -> fsyncs.put(Labels.of("logdirectory", path, "kind", kind), total)));
         families.gauge(MANAGER + "partitioncount", "Replicas on this node", replicas.hosted())
                 .gauge(MANAGER + "leadercount", "Partitions led by this node", replicas.led())
                 .gauge(
@@ -60,6 +65,8 @@ record ReplicaFamilies(Replicas replicas, Disks disks) {
                         disks.offlineDirectories())
                 .gauge("ottla_disk_size_bytes", "Size of a log directory's file system", volumes, Volume::sizeBytes)
                 .gauge("ottla_disk_free_bytes", "Free space of a log directory", volumes, Volume::freeBytes)
+                .counter("ottla_disk_fsyncs", "Fsyncs in a log directory", fsyncs, FsyncTotal::count)
+                .counter("ottla_disk_fsync_seconds", "Time that those fsyncs took", fsyncs, FsyncTotal::seconds)
                 .gauge(
                         "kafka_server_replicafetchermanager_maxlag",
                         "Most offsets that a follower on this node is behind its leader's high watermark",

@@ -62,6 +62,8 @@ class BrokerMetricsTest {
                 "kafka_network_requestchannel_requestqueuesize 503.0",
                 "kafka_log_logmanager_offlinelogdirectorycount 601.0",
                 "ottla_disk_free_bytes{logdirectory=\"/data\"} 604.0",
+                "ottla_disk_fsyncs_total{kind=\"shared\",logdirectory=\"/data\"} 606.0",
+                "ottla_disk_fsync_seconds_total{kind=\"shared\",logdirectory=\"/data\"} 6.5",
                 "ottla_tier_unstored_seconds 1.325",
                 "ottla_backup_lag_seconds 1.326",
                 "ottla_disk_size_bytes{logdirectory=\"/data\"} 605.0",
