@@ -17,6 +17,7 @@ import org.apache.kafka.common.Uuid;
  *
  * <pre>
  * topic-7                    a partition
+ * Topic+-7                   a partition whose plain name was taken, on a volume that ignores case
  * topic-7.0123abcd-delete    a deleted partition whose files await deletion
  * topic-7.0123abcd-stray     a log of an unknown topic, or a duplicate; never deleted
  * topic-7.20261231T235959Z.01ab-stray   a log that no replica has claimed since then; deleted after a while
@@ -38,6 +39,10 @@ public final class PartitionFolder {
     private static final String FUTURE = "-future";
     private static final DateTimeFormatter SINCE =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** No topic's name has this character. */
+    private static final String APART = "+";
+
     private static final int MAX_NAME = 255;
     private static final String DIGITS = "\\d{1,9}";
     private static final Pattern NUMBER = Pattern.compile(DIGITS);
@@ -45,7 +50,12 @@ public final class PartitionFolder {
     private PartitionFolder() {}
 
     public static String name(TopicPartition partition) {
-        return partition.topic() + "-" + partition.partition();
+        return name(partition, 0);
+    }
+
+    /** The name for a partition if so many names before it are taken by other topics. */
+    public static String name(TopicPartition partition, int taken) {
+        return partition.topic() + APART.repeat(taken) + "-" + partition.partition();
     }
 
     public static String deletedName(TopicPartition partition) {
@@ -130,7 +140,11 @@ public final class PartitionFolder {
         if (dash <= 0 || !NUMBER.matcher(name.substring(dash + 1)).matches()) {
             return Optional.empty();
         }
-        return Optional.of(new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1))));
+        int end = dash;
+        while (end > 1 && name.startsWith(APART, end - 1)) {
+            end--;
+        }
+        return Optional.of(new TopicPartition(name.substring(0, end), Integer.parseInt(name.substring(dash + 1))));
     }
 
     private static String unique(TopicPartition partition, String suffix) {

@@ -55,7 +55,7 @@ final class WriteAheadReplay {
     /** The last offsets of the batches in entries without a stamp. */
     private final Set<Long> unstampedEnds = new HashSet<>();
 
-    private final List<TopicPartition> unstampedLogs = new ArrayList<>();
+    private final Map<TopicPartition, Path> unstampedLogs = new LinkedHashMap<>();
 
     private WriteAheadReplay(Disk disk, Path root) {
         this.disk = disk;
@@ -132,7 +132,7 @@ final class WriteAheadReplay {
                 found.forEach(stamp -> stamps.computeIfAbsent(stamp.id(), id -> new ArrayList<>())
                         .add(stamp));
                 if (found.isEmpty()) {
-                    unstampedLogs.add(partition.get());
+                    unstampedLogs.put(partition.get(), root.resolve(entry.name()));
                 }
             }
         }
@@ -155,14 +155,14 @@ final class WriteAheadReplay {
      * flush leaves the point at its last offset or one above.
      */
     private List<TopicPartition> findShortLogs(DirectoryCheckpoints checkpoints) {
-        return unstampedLogs.stream()
-                .filter(partition -> {
-                    long point = checkpoints.recoveryPoint(partition);
-                    Path folder = root.resolve(PartitionFolder.name(partition));
+        return unstampedLogs.entrySet().stream()
+                .filter(log -> {
+                    long point = checkpoints.recoveryPoint(log.getKey());
                     return point > 0
                             && (unstampedEnds.contains(point) || unstampedEnds.contains(point - 1))
-                            && SegmentFiles.intactEnd(disk, folder).orElse(point) < point;
+                            && SegmentFiles.intactEnd(disk, log.getValue()).orElse(point) < point;
                 })
+                .map(Map.Entry::getKey)
                 .toList();
     }
 

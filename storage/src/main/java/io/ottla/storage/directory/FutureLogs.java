@@ -118,12 +118,13 @@ public final class FutureLogs {
         PartitionLog log = future.log();
         log.takeOverFrom(current, nowMs);
         log.close();
-        Path folder = context.root().resolve(PartitionFolder.name(log.partition()));
+        Path folder;
         try {
             mark(future.folder(), number, from);
             directory.forgetForGood(log.partition());
             context.checkpoints().raiseLogStart(log.partition(), log.view().localStartOffset());
-            context.disk().rename(future.folder(), folder);
+            folder = directory.newFolder(
+                    log.partition(), log.topicId(), free -> context.disk().rename(future.folder(), free));
             context.disk().syncDirectory(context.root());
         } catch (IOException failure) {
             throw new StorageException(future.folder() + ": a copied partition cannot be put in place", failure);

@@ -76,6 +76,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> denied;
     private final List<Deletion> leftOver;
     private final Object checking = new Object();
+    private final Object naming = new Object();
     private final AtomicLong renames = new AtomicLong();
     private final AtomicLong forcedRenames = new AtomicLong();
     private volatile boolean othersMissing;
@@ -92,7 +93,11 @@ public final class LogDirectory implements AutoCloseable {
         this.strays = new StrayLogs(this, context);
         FolderScan scan = new FolderScan(this, context, cleanBefore);
         scan.run();
-        scan.logs().forEach(log -> found.put(log.partition(), log));
+        for (FoundLog log : scan.logs()) {
+            if (found.putIfAbsent(log.partition(), log) != null) {
+                strays.keep(log.partition(), log.path());
+            }
+        }
         this.neverFlushed = scan.neverFlushed();
         this.leftOver = scan.leftOver();
         this.denied = scan.denied();
@@ -261,10 +266,7 @@ public final class LogDirectory implements AutoCloseable {
             existing = null;
             known = null;
         }
-        Path folder = path.resolve(PartitionFolder.name(partition));
-        if (existing == null) {
-            create(folder, partition, topicId, nowMs);
-        }
+        Path folder = existing == null ? create(partition, topicId, nowMs) : existing.path();
         boolean clean = known == null ? cleanBefore : known.state() == PartitionLog.State.CLOSED;
         LogOpening opening = new LogOpening(
                 partition,
@@ -438,21 +440,56 @@ public final class LogDirectory implements AutoCloseable {
         checkpoints.write(logs.values());
     }
 
-    private void create(Path folder, TopicPartition partition, Uuid topicId, long nowMs) {
-        if (denied.contains(partition) && context.disk().exists(folder)) {
-            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
-            throw new StorageException(
-                    folder + ": permission denied; make the node's user its owner, and restart the node");
-        }
+    private Path create(TopicPartition partition, Uuid topicId, long nowMs) {
         try {
             forgetForGood(partition);
-            DiskWatch.whileClientsWait(() -> context.disk().createDirectories(folder));
+            Path folder = newFolder(partition, topicId, free -> context.disk().createDirectories(free));
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
             }
             DiskWatch.whileClientsWait(() -> PartitionMetadataFile.write(context.disk(), folder, topicId));
+            return folder;
         } catch (IOException failure) {
-            throw new StorageException(folder + ": the partition's folder cannot be created", failure);
+            throw new StorageException(
+                    path.resolve(PartitionFolder.name(partition)) + ": the partition's folder cannot be created",
+                    failure);
+        }
+    }
+
+    /** Puts a folder at a path. */
+    interface FolderMaker {
+        void make(Path folder) throws IOException;
+    }
+
+    /** Gives a partition a folder that no other topic has. A volume that ignores case takes {@code Orders-0} for {@code orders-0}. */
+    Path newFolder(TopicPartition partition, Uuid topicId, FolderMaker maker) throws IOException {
+        synchronized (naming) {
+            Path folder = path.resolve(PartitionFolder.name(partition));
+            for (int taken = 1; context.disk().exists(folder) && !isSpelledSo(folder); taken++) {
+                folder = path.resolve(PartitionFolder.name(partition, taken));
+            }
+            Path free = folder;
+            if (context.disk().exists(free)) {
+                clear(free, partition, topicId);
+            }
+            DiskWatch.whileClientsWait(() -> maker.make(free));
+            return free;
+        }
+    }
+
+    private boolean isSpelledSo(Path folder) throws IOException {
+        return context.disk().names(path).contains(String.valueOf(folder.getFileName()));
+    }
+
+    /** The folder is left from a failed creation, or was put here while the node ran. That of another topic is set aside. */
+    private void clear(Path folder, TopicPartition partition, Uuid topicId) throws IOException {
+        if (denied.contains(partition)) {
+            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
+            throw new StorageException(
+                    folder + ": permission denied; make the node's user its owner, and restart the node");
+        }
+        if (!PartitionMetadataFile.read(context.disk(), folder).orElse(topicId).equals(topicId)) {
+            strays.keep(partition, folder);
         }
     }
 

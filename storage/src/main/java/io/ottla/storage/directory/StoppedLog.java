@@ -16,6 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class StoppedLog implements AutoCloseable {
     private final Disk disk;
     private final Path root;
+    private final Path folder;
     private final TopicPartition partition;
     private final AutoCloseable lock;
 
@@ -30,6 +31,7 @@ public final class StoppedLog implements AutoCloseable {
         }
         this.disk = disk;
         this.root = parent;
+        this.folder = folder;
         this.partition = PartitionFolder.parse(folder.getFileName().toString()).orElseThrow(() -> notALog(folder));
         this.lock = disk.lock(root.resolve(LogDirectory.LOCK_FILE));
     }
@@ -44,6 +46,7 @@ public final class StoppedLog implements AutoCloseable {
         return LogSalvage.plan(
                 LogContext.create(disk, root, LogDirectoryOptions.DEFAULT),
                 partition,
+                folder,
                 disk.exists(root.resolve(CleanShutdownFile.NAME)),
                 stated);
     }
