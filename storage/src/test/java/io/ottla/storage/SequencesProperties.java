@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SequencesProperties {
     private static final int USUALLY = 2_000 * Integer.getInteger("ottla.seeds.percent", 100) / 100;
     private static final int STEPS = 60;
-    private static final long[] RARE_CASES = {369, 1_400};
+    private static final long[] RARE_CASES = {369, 539, 704, 1_400};
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
