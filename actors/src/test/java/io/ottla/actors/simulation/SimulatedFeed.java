@@ -199,7 +199,8 @@ public final class SimulatedFeed implements LeaderFeed {
                 records,
                 log.highWatermark(),
                 start,
-                Math.min(log.replacedBelow(), log.highWatermark()));
+                Math.min(log.replacedBelow(), log.highWatermark()),
+                log.arrivals());
     }
 
     private void take(Partition.FromLeader answer, FetchFrom from, long number) {
