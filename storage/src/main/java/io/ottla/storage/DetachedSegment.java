@@ -43,7 +43,8 @@ public final class DetachedSegment {
                 new Truncations(),
                 null,
                 List.of(),
-                CopiedGaps.NONE);
+                CopiedGaps.NONE,
+                Arrivals.NONE);
     }
 
     /**

@@ -11,6 +11,7 @@ final class LogClosing {
     static void run(LogState log) throws IOException {
         log.flush.awaitHandedOut();
         log.writeEpochs(log.epochs());
+        log.arrivals.write(log.flush);
         log.sealed.noteAtClose(log.segments, log.flush.isWritten());
         if (log.flush.isWritten()) {
             force(log);

@@ -28,6 +28,7 @@ final class LogFlush {
     private boolean identityUnforced;
     private boolean namesUnforced;
     private boolean epochsUnforced;
+    private boolean arrivalsUnforced;
     private boolean written;
 
     /** A durable log's start offset on disk, while a higher one waits for a flush; otherwise {@code Long.MAX_VALUE}. */
@@ -116,6 +117,12 @@ final class LogFlush {
 
     boolean isStartUnforced() {
         return forcedStart != Long.MAX_VALUE;
+    }
+
+    void arrivalsChanged() {
+        folderChanges.incrementAndGet();
+        arrivalsUnforced = true;
+        written = true;
     }
 
     void epochsChanged() {
@@ -228,7 +235,7 @@ final class LogFlush {
     }
 
     private boolean isFolderUnforced() {
-        return namesUnforced || epochsUnforced || identityUnforced || cut.isPending();
+        return namesUnforced || epochsUnforced || arrivalsUnforced || identityUnforced || cut.isPending();
     }
 
     /** Prepares a flush that includes the active segment's indexes, because a start after a clean shutdown trusts them. */
@@ -241,6 +248,7 @@ final class LogFlush {
         for (FlushTicket ticket : handedOut) {
             if (!ticket.awaitOrVoid()) {
                 epochsUnforced = true;
+                arrivalsUnforced = true;
                 identityUnforced |= ticket.isFolderNew();
             }
         }
@@ -285,6 +293,9 @@ final class LogFlush {
         if (epochsUnforced) {
             smallFiles.add(epochFile);
         }
+        if (arrivalsUnforced) {
+            smallFiles.add(directory.resolve(ArrivalsFile.NAME));
+        }
         if (identityUnforced) {
             smallFiles.add(directory.resolve(PartitionMetadataFile.NAME));
         }
@@ -301,6 +312,7 @@ final class LogFlush {
                 identityUnforced,
                 part);
         epochsUnforced = false;
+        arrivalsUnforced = false;
         identityUnforced = false;
         namesUnforced = false;
         handedOut.removeIf(FlushTicket::isOver);

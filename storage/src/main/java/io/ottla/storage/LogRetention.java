@@ -83,7 +83,9 @@ final class LogRetention {
         for (int index = 0; index < log.segments.size(); index++) {
             Segment segment = log.segments.get(index);
             long nextOffset = log.segments.nextOffset(index, log.endOffset);
-            candidates.add(new Retention.Candidate(segment.size(), nextOffset, segment::newestMs));
+            long arrivedMs = log.arrivalsInForce().lastBelowMs(nextOffset, segment.writtenMs());
+            candidates.add(
+                    new Retention.Candidate(segment.size(), nextOffset, () -> Math.max(segment.newestMs(), arrivedMs)));
         }
         return candidates;
     }

@@ -24,6 +24,7 @@ final class LogState {
     final LogNotes notes;
     final SealedSegments sealed;
     final LogFlush flush;
+    final ArrivalsFile arrivals;
     final Truncations truncations = new Truncations();
     final ProducerMemory producerMemory;
 
@@ -48,7 +49,7 @@ final class LogState {
     private long replacements;
     private volatile LogView view;
 
-    private LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs) {
+    private LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs) throws IOException {
         this.context = context;
         this.partition = opening.partition();
         this.directory = opening.directory();
@@ -58,6 +59,7 @@ final class LogState {
         this.segments = loaded.segments();
         this.notes = loaded.notes();
         this.sealed = loaded.sealed();
+        this.arrivals = new ArrivalsFile(context.disk(), directory, segments);
         this.epochsUnwritten = !loaded.areEpochsStored();
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
@@ -87,6 +89,9 @@ final class LogState {
             // What was written before the crash may never have been fsynced.
             log.flush.namesChanged();
             log.flush.epochsChanged();
+            if (!log.arrivals.arrivals().isEmpty()) {
+                log.flush.arrivalsChanged();
+            }
         }
         log.tryWriteEpochs();
         log.endCompactedTransactions();
@@ -116,6 +121,18 @@ final class LogState {
         producerMemory.update(producers);
     }
 
+    /** The marks that retention goes by. */
+    Arrivals arrivalsInForce() {
+        return config.retainsByArrival() ? arrivals.arrivals() : Arrivals.NONE;
+    }
+
+    /** Adds the marks of another copy of the log. They are stored before the next record. */
+    void addArrivals(Arrivals theirs) {
+        if (!theirs.isEmpty()) {
+            arrivals.change(arrivals.arrivals().and(theirs));
+        }
+    }
+
     LeaderEpochs epochs() {
         return epochs;
     }
@@ -136,6 +153,7 @@ final class LogState {
         startOffset = Math.max(startOffset, offset);
         sealed.forgetHolesBelow(startOffset);
         epochs = epochs.truncateFromStart(logStart());
+        arrivals.startAt(logStart());
     }
 
     /** Moves the start offset up to the first segment, because the earlier segments are lost. */
@@ -267,6 +285,7 @@ final class LogState {
                 truncations,
                 tier,
                 sealed.holesFrom(startOffset),
-                notes.gaps());
+                notes.gaps(),
+                arrivalsInForce());
     }
 }

@@ -32,6 +32,7 @@ public final class LogView {
     private final TieredView.@Nullable Link tier;
     private final List<Hole> holes;
     private final CopiedGaps gaps;
+    private final Arrivals arrivals;
 
     LogView(
             long localStartOffset,
@@ -44,7 +45,9 @@ public final class LogView {
             Truncations truncations,
             TieredView.@Nullable Link tier,
             List<Hole> holes,
-            CopiedGaps gaps) {
+            CopiedGaps gaps,
+            Arrivals arrivals) {
+        this.arrivals = arrivals;
         this.gaps = gaps;
         this.holes = holes;
         this.localStartOffset = localStartOffset;
@@ -81,6 +84,11 @@ public final class LogView {
     /** The copied gaps, while the log still lacks some of the records that superseded them. */
     public Optional<CopiedGaps> openGaps() {
         return logEndOffset < gaps.replacedBelow() ? Optional.of(gaps) : Optional.empty();
+    }
+
+    /** When the late records arrived. Empty if retention goes by timestamps alone. */
+    public Arrivals arrivals() {
+        return arrivals;
     }
 
     /** Present if the log's topic is tiered. */

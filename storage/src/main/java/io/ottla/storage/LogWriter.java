@@ -44,6 +44,7 @@ final class LogWriter {
             Segment active = log.segments.active();
             active.flushFullIndexGroups();
             log.writeEpochs(chunk.addEpochsTo(log.epochs()));
+            log.arrivals.write(log.flush);
             if (aborted.isPresent()) {
                 active.aborted().append(aborted.get());
             }
@@ -76,9 +77,14 @@ final class LogWriter {
     }
 
     private boolean mustRollBefore(AppendChunk chunk, long nowMs) throws IOException {
-        return log.segments
-                .active()
-                .mustRollBefore(chunk.bytes().remaining(), chunk.lastOffset(), chunk.maxTimestamp(), log.config, nowMs);
+        Segment active = log.segments.active();
+        // Late timestamps may stand still, and a segment that is written for ever would never expire.
+        boolean rollsByClock = active.size() > 0
+                && nowMs - active.createdMs() > log.config.longestSegmentMs()
+                && log.arrivalsInForce().at(chunk.baseOffset()) >= nowMs;
+        return rollsByClock
+                || active.mustRollBefore(
+                        chunk.bytes().remaining(), chunk.lastOffset(), chunk.maxTimestamp(), log.config, nowMs);
     }
 
     /** Undoes an append on a full disk. A new leader epoch may stay checkpointed, because the next batch of that epoch starts there. */

@@ -101,7 +101,11 @@ public final class PartitionLog implements AutoCloseable {
         if (newConfig.isDurable() && !log.config.isDurable() && log.startOffset > 0) {
             log.flush.startMovesFrom(0);
         }
+        boolean changesArrivals = newConfig.retainsByArrival() != log.config.retainsByArrival();
         log.config = newConfig;
+        if (changesArrivals) {
+            log.publish();
+        }
     }
 
     /** The log as it is now; cheap, from any thread. */
@@ -154,6 +158,11 @@ public final class PartitionLog implements AutoCloseable {
         if (objection != null) {
             return objection;
         }
+        if (log.config.retainsByArrival()) {
+            log.arrivals.change(log.arrivals
+                    .arrivals()
+                    .taking(chunk.baseOffset(), chunk.maxTimestamp(), log.config.retentionMs(), append.nowMs()));
+        }
         if (!writer.write(chunk, append.nowMs())) {
             // A retry with this buffer is validated as a client's batch, so the offset and epoch are reset.
             BatchHeader.assign(buffer, buffer.position(), 0, BatchHeader.NONE);
@@ -186,6 +195,11 @@ public final class PartitionLog implements AutoCloseable {
             truncateFullyAndStartAt(BatchHeader.baseOffset(batches, batches.position()));
         }
         return append.append(batches, nowMs);
+    }
+
+    /** Call before batches of another copy of this log are appended, with the marks that came with them. */
+    public void addArrivals(Arrivals theirs) {
+        log.addArrivals(theirs);
     }
 
     /** Makes a leader epoch start at the log's end; to be called by a new leader before its first append. */
@@ -472,10 +486,11 @@ public final class PartitionLog implements AutoCloseable {
         return state;
     }
 
-    /** Takes the epochs, high watermark, copied gaps, start offset and producer state from the log that this one is a copy of. */
+    /** Takes the epochs, arrivals, high watermark, copied gaps, start offset and producer state from the log that this one is a copy of. */
     public void takeOverFrom(PartitionLog other, long nowMs) {
         requireOpen();
         log.changeEpochs(other.log.epochs());
+        log.addArrivals(other.log.arrivals.arrivals());
         log.highWatermark = other.log.highWatermark;
         log.setGaps(other.log.notes.gaps());
         log.startOffset = Math.max(log.startOffset, other.log.startOffset);

@@ -15,7 +15,7 @@ final class Retention {
      */
     record Candidate(long bytes, long nextOffset, Age age) {}
 
-    /** A segment's largest timestamp, or when it was written last where records have none. */
+    /** A segment's largest timestamp or, if that is later, the arrival of its last late record. Without timestamps, its last write. */
     interface Age {
         long newestMs() throws IOException;
     }

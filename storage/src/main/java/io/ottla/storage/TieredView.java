@@ -64,11 +64,12 @@ public final class TieredView {
         try {
             for (int index = 0; index < view.segmentCount(); index++) {
                 SegmentView one = view.segment(index);
+                long arrivedMs = view.arrivals().lastBelowMs(view.nextOffset(index), one.segment().writtenMs());
                 segments.add(new LocalSegment(
                         one.baseOffset(),
                         view.nextOffset(index),
                         one.size(),
-                        one.newestMs(),
+                        Math.max(one.newestMs(), arrivedMs),
                         begunMs(index),
                         one.segment().writtenMs()));
             }

@@ -55,6 +55,7 @@ public final class TopicSettings {
                 .maxMessageBytes(values.getInt("max.message.bytes"))
                 .retentionMs(Math.max(-1, values.getLong("retention.ms")))
                 .retentionBytes(values.getLong("retention.bytes"))
+                .retainsByArrival(values.getString("ottla.retention.by").equals("arrival"))
                 .cleanupPolicy(cleanupPolicy(values))
                 .compressionType(values.getString("compression.type"))
                 .gzipLevel(values.getInt("compression.gzip.level"))

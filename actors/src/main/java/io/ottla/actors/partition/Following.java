@@ -318,6 +318,7 @@ final class Following extends OnlineReplica {
     /** Returns whether anything was appended. */
     private boolean append(Partition.FromLeader answer) {
         long endBefore = log.view().logEndOffset();
+        log.addArrivals(answer.arrivals());
         AppendResult result = log.appendFromLeader(answer.records(), leaderEpoch);
         if (result instanceof AppendResult.Rejected rejected && rejection == null) {
             LOG.warn(

@@ -8,6 +8,7 @@ import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.actors.reply.Reply;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.CompactedSegment;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogCompaction;
@@ -226,6 +227,7 @@ public final class Partition {
      * @param highWatermark the leader's high watermark
      * @param logStartOffset the leader's log start; its local log start with OFFSET_MOVED_TO_TIERED_STORAGE
      * @param replacedBelow the newer records that superseded those compacted out of these batches all lie below this offset
+     * @param arrivals when the late records from the fetched offset on arrived
      */
     public record FromLeader(
             LeaderFeed feed,
@@ -234,9 +236,10 @@ public final class Partition {
             MemoryRecords records,
             long highWatermark,
             long logStartOffset,
-            long replacedBelow)
+            long replacedBelow,
+            Arrivals arrivals)
             implements Command {
-        /** A response from a leader that does not say how far its log is compacted. */
+        /** A response from a leader that does not say how far its log is compacted, and has no late records. */
         public FromLeader(
                 LeaderFeed feed,
                 Errors error,
@@ -244,7 +247,7 @@ public final class Partition {
                 MemoryRecords records,
                 long highWatermark,
                 long logStartOffset) {
-            this(feed, error, diverging, records, highWatermark, logStartOffset, highWatermark);
+            this(feed, error, diverging, records, highWatermark, logStartOffset, highWatermark, Arrivals.NONE);
         }
     }
 

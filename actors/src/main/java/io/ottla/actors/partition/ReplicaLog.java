@@ -14,6 +14,7 @@ import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.ServiceTransactions;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.CopiedGaps;
 import io.ottla.storage.Deletion;
 import io.ottla.storage.LogView;
@@ -156,6 +157,11 @@ final class ReplicaLog implements MirrorLog {
         return append.origin() == AppendOrigin.CLIENT
                 ? RefusedBatches.Batch.of(append.records().buffer())
                 : Optional.empty();
+    }
+
+    @Override
+    public void addArrivals(Arrivals theirs) {
+        log.addArrivals(theirs);
     }
 
     /** Appends what the leader of this epoch sent. */

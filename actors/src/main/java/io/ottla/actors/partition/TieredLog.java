@@ -140,6 +140,7 @@ final class TieredLog {
                     ? Optional.empty()
                     : Optional.of(WorkWatch.DISK_FULL);
         }
+        log.addArrivals(loaded.arrivals());
         AppendResult result = log.appendFromLeader(
                 MemoryRecords.readableRecords(loaded.batches()),
                 lead.partition().leaderEpoch());

@@ -1,6 +1,7 @@
 package io.ottla.actors.partition;
 
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.Handover;
 import io.ottla.storage.LogView;
 import io.ottla.storage.RemoteLog;
@@ -54,8 +55,9 @@ public interface Tiering {
      * Some batches of a backup.
      *
      * @param aborted the aborted transactions that began before the end of the load and touch these batches
+     * @param arrivals when the cluster took the late records among them
      */
-    record Loaded(ByteBuffer batches, List<AbortedTransaction> aborted) {}
+    record Loaded(ByteBuffer batches, List<AbortedTransaction> aborted, Arrivals arrivals) {}
 
     /** Reads the next batches of a load, from the one with this offset on. At the load's end there are none, and the last ones' transactions. */
     default CompletableFuture<Loaded> load(TierPointer load, long offset) {

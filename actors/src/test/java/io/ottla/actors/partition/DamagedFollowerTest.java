@@ -7,6 +7,7 @@ import io.ottla.actors.health.ReplicaWork;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.ReplicationRules;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.Fixture;
 import io.ottla.storage.PartitionFolder;
@@ -250,7 +251,7 @@ class DamagedFollowerTest {
         ScriptedReplica replica = new ScriptedReplica(
                 empty, KEEPS_DELETIONS.toBuilder().segmentBytes(1 << 20).build());
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
-        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(50), 52, 0, replacedBelow));
+        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(50), 52, 0, replacedBelow, Arrivals.NONE));
         sends(replica, 51, 52);
         replica.tell(new Partition.Follow(afterUncleanElectionOf(3)));
 

@@ -79,6 +79,7 @@ class CompactionTest {
         log.write(100, 100, hourAgo);
         assertThat(log.table()).hasSize(100);
 
+        log.set("ottla.retention.by", "timestamp");
         log.set("retention.ms", "60000");
         log.set("cleanup.policy", "compact,delete");
 

@@ -64,13 +64,18 @@ class RetentionTest {
     }
 
     @Test
-    void retentionMsGoesByTheTimeOfTheRecordsAndTakesTheActiveSegmentToo() throws Exception {
+    void aBackfillStaysUnlessRetentionGoesByTimestampsWhichTakesTheActiveSegmentToo() throws Exception {
         long hourAgo = System.currentTimeMillis() - Duration.ofHours(1).toMillis();
         TableOfRecords log = TableOfRecords.create(cluster, "aged", FOR_EVER);
         log.write(100, 100, hourAgo);
         assertThat(log.start()).isZero();
 
-        log.set("retention.ms", "60000");
+        log.set("retention.ms", "1800000");
+        log.set("retention.bytes", "4000");
+        await().atMost(PATIENCE).until(() -> log.start() > 0);
+        assertThat(log.start()).as("a check has taken only what is too much").isLessThan(100);
+
+        log.set("ottla.retention.by", "timestamp");
 
         await().atMost(PATIENCE).until(() -> log.start() == 100);
         assertThat(log.end()).isEqualTo(100);

@@ -351,6 +351,32 @@ class LinkOperationsTest {
     }
 
     @Test
+    void aBackfillStaysInItsMirrorAfterAFailover() {
+        EAST.create("backfill");
+        backfill(EAST, "backfill");
+        json(WEST.tryLink("backfill", EAST, "", Map.of()));
+        WEST.awaitRecords("backfill", "0:old");
+
+        WEST.act("backfill", "failover");
+        WEST.awaitStatus("backfill", "/state", "WRITABLE");
+
+        // Each of these goes in a check of its own, so the mirror has been through one.
+        WEST.create("by-timestamp");
+        WEST.configure("by-timestamp", "ottla.retention.by", "timestamp");
+        for (int check = 0; check < 2; check++) {
+            backfill(WEST, "by-timestamp");
+            WEST.awaitRecords("by-timestamp");
+        }
+        WEST.awaitRecords("backfill", "0:old");
+    }
+
+    private static void backfill(Side side, String topic) {
+        try (var producer = side.clients.producer("test", Map.of())) {
+            result(producer.send(new ProducerRecord<>(topic, 0, 1_000L, null, "old".getBytes(UTF_8))));
+        }
+    }
+
+    @Test
     void afterAFailoverOfAllTopicsANewOneAtTheOldSourceIsNoMirror() {
         WEST.mirror("all", EAST);
         Map<String, String> all = Map.of("mirror_topic_name_pattern", ".*");

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,6 +120,21 @@ class TieredReplicasTest {
                 .containsExactlyInAnyOrderElementsOf(
                         producers.get(topic.partition()).activeProducers());
         assertThat(topic.write(10_000, 12_000).readFrom(0)).isEqualTo(numbers(0, 12_000));
+    }
+
+    @Test
+    void aBackfillStaysInTheStoreAlsoIfANewReplicaCopiesItThere() throws Exception {
+        long longAgoMs = System.currentTimeMillis() - Duration.ofDays(8).toMillis();
+        TieredTopic topic = TieredTopic.create(
+                cluster, admin, "backfill", List.of(1), "local.retention.bytes=-2", "remote.log.copy.disable=true");
+        topic.write(0, 6_000, number -> longAgoMs);
+
+        assign(topic, 3);
+        topic.set("remote.log.copy.disable=false");
+        topic.flushToStore().set("retention.ms=604800000", "retention.bytes=" + (3 << 20));
+
+        await().atMost(PATIENCE).until(() -> topic.offset(OffsetSpec.earliest()) > 0);
+        assertThat(topic.readFrom(4_000)).as("only what is too much has gone").isEqualTo(numbers(4_000, 6_000));
     }
 
     @Test

@@ -338,6 +338,20 @@ class WholeBackupTest {
         assertThat(setting(site, "table", "cleanup.policy")).isEqualTo("compact");
     }
 
+    /** What the replicas of the topic's first partition have stored of when its late records arrived. */
+    private static List<String> arrivals(Site site, String topic) throws Exception {
+        List<String> found = new ArrayList<>();
+        for (var directories : site.admin.describeLogDirs(List.of(1, 2)).allDescriptions().get().values()) {
+            for (String directory : directories.keySet()) {
+                Path file = Path.of(directory, topic + "-0", "arrival-times");
+                if (Files.exists(file)) {
+                    found.add(Files.readString(file));
+                }
+            }
+        }
+        return found.stream().distinct().toList();
+    }
+
     private static String setting(Site site, String topic, String name) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return site.admin
@@ -414,8 +428,12 @@ class WholeBackupTest {
             site.send("orders", 2_000);
             TieredTopic events = TieredTopic.create(site.cluster, site.admin, "events", List.of(1, 2))
                     .write(0, 3_000);
+            TieredTopic.create(site.cluster, site.admin, "late", List.of(1), "remote.storage.enable=false")
+                    .write(0, 10, number -> 1_000);
             site.tier(0, "flush");
             List<String> orders = site.read("orders");
+            List<String> arrivals = arrivals(site, "late");
+            site.delete("late");
             site.delete("orders");
             site.delete("events");
             site.create("orders", 1, Map.of());
@@ -427,6 +445,9 @@ class WholeBackupTest {
                     .contains("until you run 'ottla topic alter orders-old --config retention.ms=86400000'");
             assertThat(site.read("orders-old")).isEqualTo(orders);
             assertThat(setting(site, "orders-old", "retention.ms")).isEqualTo("-1");
+            site.tier(0, "undelete --topic late --execute");
+            assertThat(site.read("late")).hasSize(11);
+            assertThat(arrivals(site, "late")).isNotEmpty().isEqualTo(arrivals);
             site.tier(0, "undelete --topic events --execute");
             assertThat(events.write(3_000, 3_010).readFrom(0)).isEqualTo(numbers(0, 3_010));
 

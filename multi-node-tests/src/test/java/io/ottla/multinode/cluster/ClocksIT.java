@@ -59,6 +59,7 @@ class ClocksIT {
     void aLeaderWhoseClockIsAYearAheadDeletesOnlyWhatHasExpired() {
         ClockAgentJar agent = ClockAgentJar.in(folder);
         NodeSettings settings = NodeSettings.named("ClocksIT-year")
+                .with("ottla.retention.by", "timestamp")
                 .with("log.initial.task.delay.ms", "0")
                 .with("log.retention.check.interval.ms", "200");
         try (ClusterOfProcesses cluster = ClusterOfProcesses.start(

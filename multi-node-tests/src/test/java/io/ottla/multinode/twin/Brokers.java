@@ -69,6 +69,7 @@ final class Brokers implements AutoCloseable {
      */
     static Brokers start(Peers peers, Duration kafkaSession) {
         NodeSettings settings = NodeSettings.named("twin")
+                .with("ottla.retention.by", "timestamp")
                 .with("remote.log.storage.system.enable", "true")
                 .with("ottla.tier.url", peers.folder("twin-store").toUri().toString())
                 .with("ottla.tier.cache.bytes", "8388608")

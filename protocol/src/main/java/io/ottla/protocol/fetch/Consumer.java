@@ -9,5 +9,6 @@ import io.ottla.actors.access.Access;
  * @param committedOnly whether only decided transactions are read: up to the last stable offset instead of the high watermark
  * @param takesAnyReplica whether it may be sent to a follower, and be served by one (KIP-392)
  * @param rack where it is, empty if it does not say
+ * @param isLink whether it makes a mirror, and has asked for the {@link CopyFacts}
  */
-public record Consumer(Access access, boolean committedOnly, boolean takesAnyReplica, String rack) {}
+public record Consumer(Access access, boolean committedOnly, boolean takesAnyReplica, String rack, boolean isLink) {}

@@ -83,6 +83,9 @@ public final class PartitionReader {
                     budget);
             if (read.isPresent()) {
                 nearer.ifPresent(read.get().data()::setPreferredReadReplica);
+                if (consumer.isLink()) {
+                    CopyFacts.tell(read.get(), log, position.offset(), false);
+                }
                 return read.get();
             }
         }

@@ -8,12 +8,10 @@ import io.ottla.actors.partition.PartitionView;
 import io.ottla.actors.partition.state.FollowerFetch;
 import io.ottla.actors.time.Uptime;
 import io.ottla.protocol.Broker;
-import io.ottla.protocol.OwnField;
 import io.ottla.protocol.partition.Replicas;
 import io.ottla.protocol.partition.ReplicationThrottle;
 import io.ottla.storage.LogView;
 import io.ottla.storage.config.LogConfig;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
@@ -165,13 +163,10 @@ public final class ReplicaReader {
                 .ifPresent(found ->
                         found.data().setLogStartOffset(log.logStartOffset()).setHighWatermark(log.highWatermark()));
         // Versions with topic ids have tagged fields.
-        if (position.offset() < log.replacedBelow()
-                && position.key().byId()
-                && handle.logConfig().filter(LogConfig::isCompacted).isPresent()) {
-            byte[] offset = ByteBuffer.allocate(Long.BYTES)
-                    .putLong(Math.min(log.replacedBelow(), log.highWatermark()))
-                    .array();
-            read.ifPresent(found -> OwnField.put(found.data(), offset));
+        if (position.key().byId()) {
+            boolean isCompacted = position.offset() < log.replacedBelow()
+                    && handle.logConfig().filter(LogConfig::isCompacted).isPresent();
+            read.ifPresent(found -> CopyFacts.tell(found, log, position.offset(), isCompacted));
         }
         return read;
     }

@@ -4,6 +4,7 @@ import io.ottla.actors.metadata.MirroredPartition.Trouble;
 import io.ottla.actors.partition.state.ByteRate;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
 import io.ottla.actors.partition.state.mirror.SourceAnswer.Problem;
+import io.ottla.protocol.fetch.CopyFacts;
 import io.ottla.storage.EpochEndOffset;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
@@ -252,7 +253,8 @@ final class SourceLane {
                 data.highWatermark(),
                 partition.leaderEpoch,
                 partition.tombstonesMs,
-                partition.keepsAll);
+                partition.keepsAll,
+                CopyFacts.of(data).arrivals());
         // A partition for which the response had no room keeps its place at the front.
         boolean crowdedOut = anyRecords && data.highWatermark() > partition.position.offset();
         if (data.errorCode() == Errors.OFFSET_OUT_OF_RANGE.code()) {

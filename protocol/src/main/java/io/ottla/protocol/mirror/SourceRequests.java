@@ -1,5 +1,6 @@
 package io.ottla.protocol.mirror;
 
+import io.ottla.protocol.fetch.CopyFacts;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,9 @@ final class SourceRequests {
     static FetchRequestData fetch(List<SourcePartition> partitions, short version, int maxBytes, int maxWaitMs) {
         FetchRequestData request =
                 new FetchRequestData().setMinBytes(1).setMaxBytes(maxBytes).setMaxWaitMs(maxWaitMs);
+        if (version >= FETCH_COMPARES_EPOCHS) {
+            CopyFacts.askFor(request);
+        }
         FetchRequestData.FetchTopic topic = null;
         for (SourcePartition partition : partitions) {
             if (topic == null || !topic.topic().equals(partition.name.topic())) {

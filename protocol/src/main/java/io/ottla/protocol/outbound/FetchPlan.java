@@ -4,6 +4,7 @@ import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.time.Backoff;
 import io.ottla.protocol.OwnField;
+import io.ottla.protocol.fetch.CopyFacts;
 import io.ottla.protocol.fetch.Follower;
 import io.ottla.protocol.outbound.FollowedPartition.State;
 import io.ottla.protocol.outbound.FollowedPartition.Wish;
@@ -310,10 +311,16 @@ final class FetchPlan {
                 ? null
                 : new EpochEndOffset(
                         data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
-        long replacedBelow =
-                OwnField.of(data, Long.BYTES).map(ByteBuffer::getLong).orElse(data.highWatermark());
+        CopyFacts facts = CopyFacts.of(data);
         Partition.FromLeader answer = new Partition.FromLeader(
-                place, error, diverging, records, data.highWatermark(), data.logStartOffset(), replacedBelow);
+                place,
+                error,
+                diverging,
+                records,
+                data.highWatermark(),
+                data.logStartOffset(),
+                facts.replacedBelow(),
+                facts.arrivals());
         if (records.sizeInBytes() == 0 && error == Errors.NONE && diverging == null) {
             place.inform(answer);
         } else {

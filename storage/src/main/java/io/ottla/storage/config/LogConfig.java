@@ -15,6 +15,7 @@ import org.apache.kafka.common.record.TimestampType;
  * @param maxMessageBytes largest batch accepted
  * @param retentionMs age at which records may be deleted; negative for never
  * @param retentionBytes size above which records may be deleted; negative for never
+ * @param retainsByArrival whether a record with an old timestamp stays for the retention from its arrival; Kafka goes by the timestamp
  * @param cleanupPolicy what happens to old records; may be empty: keep everything
  * @param compressionType {@code producer} (as sent), {@code uncompressed}, {@code gzip}, {@code snappy}, {@code lz4} or {@code zstd}
  * @param gzipLevel level for gzip
@@ -43,6 +44,7 @@ public record LogConfig(
         int maxMessageBytes,
         long retentionMs,
         long retentionBytes,
+        boolean retainsByArrival,
         Set<CleanupPolicy> cleanupPolicy,
         String compressionType,
         int gzipLevel,

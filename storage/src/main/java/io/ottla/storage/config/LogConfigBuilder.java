@@ -30,6 +30,7 @@ public final class LogConfigBuilder {
     private long maxCompactionLagMs = Long.MAX_VALUE;
     private double minCleanableDirtyRatio = 0.5;
     private int compactionVersions = 1;
+    private boolean retainsByArrival;
     private TierConfig tier = TierConfig.OFF;
 
     LogConfigBuilder() {}
@@ -60,6 +61,7 @@ public final class LogConfigBuilder {
         maxCompactionLagMs = from.maxCompactionLagMs();
         minCleanableDirtyRatio = from.minCleanableDirtyRatio();
         compactionVersions = from.compactionVersions();
+        retainsByArrival = from.retainsByArrival();
         tier = from.tier();
     }
 
@@ -74,6 +76,7 @@ public final class LogConfigBuilder {
                 maxMessageBytes,
                 retentionMs,
                 retentionBytes,
+                retainsByArrival,
                 cleanupPolicy,
                 compressionType,
                 gzipLevel,
@@ -235,6 +238,12 @@ public final class LogConfigBuilder {
     /** Sets {@link LogConfig#minCleanableDirtyRatio}. */
     public LogConfigBuilder minCleanableDirtyRatio(double value) {
         minCleanableDirtyRatio = value;
+        return this;
+    }
+
+    /** Sets {@link LogConfig#retainsByArrival}. */
+    public LogConfigBuilder retainsByArrival(boolean value) {
+        retainsByArrival = value;
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.tier.copy;
 
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.BatchRange;
 import io.ottla.storage.LogView;
 import io.ottla.storage.SegmentExport;
@@ -96,7 +97,8 @@ final class EntryUpload {
                             ? sealed.get().piece(piece)
                             : new Piece(export, piece.get(0).position(), position));
         }
-        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt)));
+        Arrivals arrivals = part.view().arrivals().from(first).below(next);
+        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt), arrivals.marks()));
         String stem = stems.apply(summary);
         putAll(stem, pieces);
         if (export.isOutdated()) {
@@ -110,7 +112,7 @@ final class EntryUpload {
                 next,
                 pieces.stream().mapToLong(Content::length).sum(),
                 maxTimestampMs,
-                maxTimestampMs >= 0 ? maxTimestampMs : part.writtenMs(),
+                Entry.retainedFromMs(maxTimestampMs, arrivals.lastBelowMs(next, part.writtenMs()), part.writtenMs()),
                 stem,
                 pieces.size(),
                 TierCodec.checksum(summary));

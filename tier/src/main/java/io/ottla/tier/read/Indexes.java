@@ -81,7 +81,7 @@ public final class Indexes {
         }
         byte[] bytes = bytes(key);
         Summary whole = TierCodec.decode(key, bytes, OptionalInt.of(entry.checksum()), Summary.class);
-        Summary index = new Summary(whole.chunks(), whole.aborted(), new byte[0], whole.salt());
+        Summary index = new Summary(whole.chunks(), whole.aborted(), new byte[0], whole.salt(), whole.arrivals());
         cache.add(key, index, bytes.length - whole.producers().length);
         return index;
     }

@@ -2,6 +2,7 @@ package io.ottla.tier.read;
 
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.partition.Tiering;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.BatchRange;
 import io.ottla.storage.producer.AbortedTransaction;
 import io.ottla.tier.format.BackupKey;
@@ -30,7 +31,7 @@ public record Loader(Indexes indexes, Optional<BackupKey> key) {
                 .filter(one -> one.firstOffset() < load.end())
                 .toList();
         if (offset >= load.end()) {
-            return new Tiering.Loaded(ByteBuffer.allocate(0), aborted);
+            return new Tiering.Loaded(ByteBuffer.allocate(0), aborted, Arrivals.NONE);
         }
         int index = summary.chunkOf(offset);
         ByteBuffer batches = index == summary.chunks().size()
@@ -45,7 +46,8 @@ public record Loader(Indexes indexes, Optional<BackupKey> key) {
                         ? batches
                         : ByteBuffer.wrap(
                                 EmptyBatch.of(offset, Math.min(entry.nextOffset(), load.end()) - 1, load.lastEpoch())),
-                aborted);
+                aborted,
+                new Arrivals(summary.arrivals()));
     }
 
     private ByteBuffer read(Chunks chunks, Summary summary) throws IOException {

@@ -1,5 +1,6 @@
 package io.ottla.tier.restore;
 
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.BatchRange;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Keys;
@@ -108,8 +109,8 @@ final class Remains {
     private Entry fromSummary(String stem) throws IOException {
         String key = Keys.summary(stem);
         byte[] bytes = indexes.bytes(key);
-        List<Summary.Chunk> chunks =
-                TierCodec.decode(key, bytes, OptionalInt.empty(), Summary.class).chunks();
+        Summary summary = TierCodec.decode(key, bytes, OptionalInt.empty(), Summary.class);
+        List<Summary.Chunk> chunks = summary.chunks();
         List<BatchRange> ranges = chunks.stream().map(Summary.Chunk::batches).toList();
         long maxTimestampMs =
                 ranges.stream().mapToLong(BatchRange::maxTimestampMs).max().orElseThrow();
@@ -118,7 +119,8 @@ final class Remains {
                 ranges.get(ranges.size() - 1).nextOffset(),
                 ranges.stream().mapToLong(BatchRange::bytes).sum(),
                 maxTimestampMs,
-                maxTimestampMs >= 0 ? maxTimestampMs : nowMs,
+                Entry.retainedFromMs(
+                        maxTimestampMs, new Arrivals(summary.arrivals()).lastBelowMs(Long.MAX_VALUE, nowMs), nowMs),
                 stem,
                 chunks.get(chunks.size() - 1).piece() + 1,
                 TierCodec.checksum(bytes));

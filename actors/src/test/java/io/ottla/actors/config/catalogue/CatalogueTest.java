@@ -120,6 +120,8 @@ class CatalogueTest {
                         "ottla.cluster.join.token.file",
                         "ottla.cluster.certificates",
                         "ottla.compaction.versions",
+                        "ottla.retention.by",
+                        "ottla.retention.by",
                         "confluent.key.schema.validation",
                         "confluent.value.schema.validation",
                         "confluent.key.subject.name.strategy",

@@ -3,6 +3,7 @@ package io.ottla.actors.simulation.links;
 import io.ottla.actors.partition.state.FetchFrom;
 import io.ottla.actors.partition.state.mirror.MirrorLog;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.EpochEndOffset;
 import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.LogSlice;
@@ -86,6 +87,11 @@ record MemoryLog(InMemoryDisk disk, PartitionLog log, BrokenRule broken) impleme
         slice.copyTo(bytes);
         slice.release();
         return MemoryRecords.readableRecords(bytes.rewind());
+    }
+
+    @Override
+    public void addArrivals(Arrivals theirs) {
+        log.addArrivals(theirs);
     }
 
     @Override

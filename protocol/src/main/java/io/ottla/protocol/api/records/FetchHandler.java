@@ -7,6 +7,7 @@ import io.ottla.protocol.api.ApiHandler;
 import io.ottla.protocol.api.ApiVersionRange;
 import io.ottla.protocol.api.RequestContext;
 import io.ottla.protocol.fetch.Consumer;
+import io.ottla.protocol.fetch.CopyFacts;
 import io.ottla.protocol.fetch.FetchContext;
 import io.ottla.protocol.fetch.FetchSessions;
 import io.ottla.protocol.fetch.PartitionReader;
@@ -56,7 +57,8 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
                 fetch.access(access(broker, context)),
                 request.isolationLevel() == IsolationLevel.READ_COMMITTED.id(),
                 context.version() >= FIRST_FROM_ANY_REPLICA,
-                request.rackId());
+                request.rackId(),
+                CopyFacts.areAskedFor(request));
         int maxBytes = broker.settings().get().getInt("fetch.max.bytes");
         FetchLimits limits =
                 FetchLimits.of(request, Math.min(maxBytes, context.quota().maxFetchBytes()));

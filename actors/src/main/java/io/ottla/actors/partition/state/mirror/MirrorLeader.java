@@ -135,6 +135,7 @@ public final class MirrorLeader {
         if (sourceEpoch + MIN_EPOCH_LEAD > wantedEpoch) {
             wantedEpoch = sourceEpoch + MirroredPartition.EPOCH_LEAD;
         }
+        log.addArrivals(answer.arrivals());
         Optional<String> fault = append(batches.usable()).or(batches::fault);
         long end = log.view().logEndOffset();
         if (fault.isPresent()) {

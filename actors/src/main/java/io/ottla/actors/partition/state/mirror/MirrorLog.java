@@ -1,5 +1,6 @@
 package io.ottla.actors.partition.state.mirror;
 
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.LogView;
 import io.ottla.storage.append.AppendResult;
 import io.ottla.storage.config.LogConfig;
@@ -17,6 +18,9 @@ public interface MirrorLog {
 
     /** The producers that the log knows. */
     List<ProducerStateSummary> producers();
+
+    /** Takes the source's marks of late records, before those are appended. */
+    void addArrivals(Arrivals theirs);
 
     /** Appends batches unchanged, up to the first one above this epoch. */
     AppendResult appendFromLeader(MemoryRecords records, int leaderEpoch);

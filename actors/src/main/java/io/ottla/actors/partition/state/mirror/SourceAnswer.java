@@ -1,6 +1,7 @@
 package io.ottla.actors.partition.state.mirror;
 
 import io.ottla.actors.metadata.MirroredPartition.Trouble;
+import io.ottla.storage.Arrivals;
 import io.ottla.storage.EpochEndOffset;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -15,6 +16,7 @@ public sealed interface SourceAnswer {
      * @param leaderEpoch the epoch of the source's leader, or -1
      * @param tombstonesMs how long the source keeps a tombstone; empty if it does not compact, or does not tell
      * @param keepsAll whether the source is known not to compact, and the mirror is to take that setting
+     * @param arrivals when the source took its late records; only Ottla tells
      */
     record Batches(
             MemoryRecords records,
@@ -22,21 +24,33 @@ public sealed interface SourceAnswer {
             long highWatermark,
             int leaderEpoch,
             OptionalLong tombstonesMs,
-            boolean keepsAll)
+            boolean keepsAll,
+            Arrivals arrivals)
             implements SourceAnswer {
         /** Batches of a source that is not known to compact. */
         public Batches(MemoryRecords records, long logStartOffset, long highWatermark, int leaderEpoch) {
             this(records, logStartOffset, highWatermark, leaderEpoch, OptionalLong.empty(), false);
         }
 
+        /** Batches of a source that tells no arrivals. */
+        public Batches(
+                MemoryRecords records,
+                long logStartOffset,
+                long highWatermark,
+                int leaderEpoch,
+                OptionalLong tombstonesMs,
+                boolean keepsAll) {
+            this(records, logStartOffset, highWatermark, leaderEpoch, tombstonesMs, keepsAll, Arrivals.NONE);
+        }
+
         /** Returns a copy without the source's log start, for a mirror that keeps records which its source deletes. */
         public Batches withoutLogStart() {
-            return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs, keepsAll);
+            return new Batches(records, 0, highWatermark, leaderEpoch, tombstonesMs, keepsAll, arrivals);
         }
 
         /** Returns a copy with {@code keepsAll} off, for a mirror that has its own cleanup policy. */
         public Batches forOwnPolicy() {
-            return new Batches(records, logStartOffset, highWatermark, leaderEpoch, tombstonesMs, false);
+            return new Batches(records, logStartOffset, highWatermark, leaderEpoch, tombstonesMs, false, arrivals);
         }
     }
 
