@@ -245,7 +245,6 @@ class LocalReplicasTest {
                 missing,
                 1,
                 1,
-                1,
                 HeldLogs.unknown());
     }
 

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * recovery-point-offset-checkpoint    below it, everything is on disk
  * log-start-offset-checkpoint
  * replication-offset-checkpoint       high watermarks
- * write-ahead-0 to write-ahead-7       see {@link WriteAheadLog}; never there after a clean shutdown
+ * write-ahead-0, write-ahead-1        see {@link WriteAheadLog}; never there after a clean shutdown
  * topic-0/                            see {@link PartitionLog}
  * </pre>
  *
@@ -75,6 +76,9 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> denied;
     private final List<Deletion> leftOver;
     private final Object checking = new Object();
+    private final Object naming = new Object();
+    private final AtomicLong renames = new AtomicLong();
+    private final AtomicLong forcedRenames = new AtomicLong();
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
 
@@ -89,7 +93,11 @@ public final class LogDirectory implements AutoCloseable {
         this.strays = new StrayLogs(this, context);
         FolderScan scan = new FolderScan(this, context, cleanBefore);
         scan.run();
-        scan.logs().forEach(log -> found.put(log.partition(), log));
+        for (FoundLog log : scan.logs()) {
+            if (found.putIfAbsent(log.partition(), log) != null) {
+                strays.keep(log.partition(), log.path());
+            }
+        }
         this.neverFlushed = scan.neverFlushed();
         this.leftOver = scan.leftOver();
         this.denied = scan.denied();
@@ -223,6 +231,17 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
+    /** Makes two fsyncs that count like those of producers, so that an idle disk has a time too. A failure is left to the logs' own calls. */
+    public void timeFsyncs() {
+        try {
+            DiskWatch.whileClientsWait(() -> {
+                boolean unused = works();
+            });
+        } catch (IOException unexpected) {
+            throw new StorageException(path + ": probing the disk failed", unexpected);
+        }
+    }
+
     /**
      * Opens a partition's log, with recovery if needed, or creates it. The log must not be open already. A log with the same name but another
      * topic id is {@link StrayLogs set aside}.
@@ -247,10 +266,7 @@ public final class LogDirectory implements AutoCloseable {
             existing = null;
             known = null;
         }
-        Path folder = path.resolve(PartitionFolder.name(partition));
-        if (existing == null) {
-            create(folder, partition, topicId, nowMs);
-        }
+        Path folder = existing == null ? create(partition, topicId, nowMs) : existing.path();
         boolean clean = known == null ? cleanBefore : known.state() == PartitionLog.State.CLOSED;
         LogOpening opening = new LogOpening(
                 partition,
@@ -276,7 +292,7 @@ public final class LogDirectory implements AutoCloseable {
         return log;
     }
 
-    /** Durably removes a partition by renaming its folder, and returns the deletion of its files. */
+    /** Removes a partition by renaming its folder, and returns the deletion of its files. Until that runs, a power failure may undo the rename. */
     public Deletion deleteLog(PartitionLog log) {
         log.markGone();
         return delete(log.partition(), log.directory());
@@ -424,22 +440,63 @@ public final class LogDirectory implements AutoCloseable {
         checkpoints.write(logs.values());
     }
 
-    private void create(Path folder, TopicPartition partition, Uuid topicId, long nowMs) {
-        if (denied.contains(partition) && context.disk().exists(folder)) {
-            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
-            throw new StorageException(
-                    folder + ": permission denied; make the node's user its owner, and restart the node");
-        }
+    private Path create(TopicPartition partition, Uuid topicId, long nowMs) {
         try {
-            checkpoints.forgetForGood(partition);
-            DiskWatch.whileClientsWait(() -> context.disk().createDirectories(folder));
+            forgetForGood(partition);
+            Path folder = newFolder(partition, topicId, free -> context.disk().createDirectories(free));
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
             }
             DiskWatch.whileClientsWait(() -> PartitionMetadataFile.write(context.disk(), folder, topicId));
+            return folder;
         } catch (IOException failure) {
-            throw new StorageException(folder + ": the partition's folder cannot be created", failure);
+            throw new StorageException(
+                    path.resolve(PartitionFolder.name(partition)) + ": the partition's folder cannot be created",
+                    failure);
         }
+    }
+
+    /** Puts a folder at a path. */
+    interface FolderMaker {
+        void make(Path folder) throws IOException;
+    }
+
+    /** Gives a partition a folder that no other topic has. A volume that ignores case takes {@code Orders-0} for {@code orders-0}. */
+    Path newFolder(TopicPartition partition, Uuid topicId, FolderMaker maker) throws IOException {
+        synchronized (naming) {
+            Path folder = path.resolve(PartitionFolder.name(partition));
+            for (int taken = 1; context.disk().exists(folder) && !isSpelledSo(folder); taken++) {
+                folder = path.resolve(PartitionFolder.name(partition, taken));
+            }
+            Path free = folder;
+            if (context.disk().exists(free)) {
+                clear(free, partition, topicId);
+            }
+            DiskWatch.whileClientsWait(() -> maker.make(free));
+            return free;
+        }
+    }
+
+    private boolean isSpelledSo(Path folder) throws IOException {
+        return context.disk().names(path).contains(String.valueOf(folder.getFileName()));
+    }
+
+    /** The folder is left from a failed creation, or was put here while the node ran. That of another topic is set aside. */
+    private void clear(Path folder, TopicPartition partition, Uuid topicId) throws IOException {
+        if (denied.contains(partition)) {
+            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
+            throw new StorageException(
+                    folder + ": permission denied; make the node's user its owner, and restart the node");
+        }
+        if (!PartitionMetadataFile.read(context.disk(), folder).orElse(topicId).equals(topicId)) {
+            strays.keep(partition, folder);
+        }
+    }
+
+    /** Call before a partition gets a new folder here. No power failure then brings back an earlier one, or its checkpoints. */
+    void forgetForGood(TopicPartition partition) throws IOException {
+        forceRenames(renames.get());
+        checkpoints.forgetForGood(partition);
     }
 
     private Deletion delete(TopicPartition partition, Path folder) {
@@ -447,11 +504,29 @@ public final class LogDirectory implements AutoCloseable {
         Path doomed = path.resolve(PartitionFolder.deletedName(partition));
         try {
             context.disk().rename(folder, doomed);
-            context.disk().syncDirectory(path);
         } catch (IOException failure) {
             throw new StorageException(folder + ": the partition cannot be deleted", failure);
         }
-        return deletionOf(doomed);
+        long number = renames.incrementAndGet();
+        return new Deletion(doomed.toString(), 0, () -> {
+            forceRenames(number);
+            deletionOf(doomed).run();
+        });
+    }
+
+    /** Makes the renames of deleted folders durable, up to this one. The partitions of a deleted topic share the fsync. */
+    private void forceRenames(long number) {
+        synchronized (forcedRenames) {
+            if (forcedRenames.get() < number) {
+                long covered = renames.get();
+                try {
+                    context.disk().syncDirectory(path);
+                } catch (IOException failure) {
+                    throw new StorageException(path + ": a partition cannot be deleted", failure);
+                }
+                forcedRenames.set(covered);
+            }
+        }
     }
 
     Deletion deletionOf(Path doomed) {

@@ -131,6 +131,8 @@ class CatalogueTest {
                         "ottla.group.share.backoff.ms",
                         "ottla.group.share.dead.letters.enable",
                         "ottla.group.share.isolation.level",
+                        "ottla.retention.by",
+                        "ottla.retention.by",
                         "confluent.key.schema.validation",
                         "confluent.value.schema.validation",
                         "confluent.key.subject.name.strategy",
