@@ -88,6 +88,21 @@ public final class TopicSettings {
                 : ReplicaDefaults.atLevel(broker.minInSyncReplicas(), image);
     }
 
+    /**
+     * The settings of a coordinator's new topic, with its {@code min.insync.replicas}. They lack it if nobody has set a minimum, so that the
+     * default follows the topic's replicas. Otherwise two nodes would both be needed.
+     *
+     * @param setting the broker setting that has this minimum
+     */
+    public static Map<String, String> withMinimum(
+            Map<String, String> own, String setting, int minimum, BrokerSettings broker, MetadataImage image) {
+        Map<String, String> all = new HashMap<>(own);
+        if (broker.isSet(setting) || minInSyncReplicas(Map.of(), broker, image) != ReplicaDefaults.UNSET) {
+            all.put(MIN_IN_SYNC, Integer.toString(minimum));
+        }
+        return Map.copyOf(all);
+    }
+
     /** Whether a replica that misses records may become leader when no other is left. */
     public static boolean uncleanLeaderElection(Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getBoolean("unclean.leader.election.enable");

@@ -139,7 +139,6 @@ class LevelsTest {
             case LOG_NOTES -> "[lasting names](formats.md#log-directories) for the files of a log";
             case USER_RECEIPTS -> "[receipts](security/tokens.md#where-groups-apply) that outlast a change of groups";
             case LEADER_STREAMS -> "several [streams to each leader](internals/threads.md), after a restart";
-            case WRITE_AHEAD_LANES -> "a write-ahead log on several threads";
             case RESTORE_ORIGINS ->
                 "the origin of a restored topic, and new leader epochs after `tier restore --in-place`";
             case CONTRACTS -> "[data contracts](data-contracts.md)";
@@ -148,7 +147,6 @@ class LevelsTest {
             case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";
             case DURABLE_ELIGIBILITY ->
                 "[two of three nodes serve](durability.md#after-a-power-failure) after a power failure";
-            case ARRIVAL_TIMES -> "retention from a record's arrival on replicas that copy it later, and in the store";
             case DEFAULT_DEAD_LETTERS -> "[dead letters](queues.md) for every queue";
             case BACKUP -> "the [backup](backup.md)";
             case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";

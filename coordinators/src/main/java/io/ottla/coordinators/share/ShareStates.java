@@ -112,7 +112,8 @@ public final class ShareStates {
             controller
                     .createAutomatically(
                             new AuditLog.Author("Node:" + node.nodeId(), "share groups"),
-                            List.of(ShareStateTopic.of(node.settings().get())),
+                            List.of(ShareStateTopic.of(
+                                    node.settings().get(), node.metadata().image())),
                             PATIENCE)
                     .whenComplete((changed, failure) -> creatingTopic.set(false));
         }

@@ -32,6 +32,7 @@ final class Brokers implements AutoCloseable {
             Map.entry("log.segment.delete.delay.ms", "10000"),
             Map.entry("log.index.size.max.bytes", "1048576"),
             Map.entry("log.flush.offset.checkpoint.interval.ms", "1000"),
+            Map.entry("offsets.retention.minutes", "10080"),
             Map.entry("offsets.topic.num.partitions", "3"),
             Map.entry("offsets.retention.check.interval.ms", "86400000"),
             Map.entry("producer.id.expiration.ms", String.valueOf(Integer.MAX_VALUE)),
@@ -44,6 +45,13 @@ final class Brokers implements AutoCloseable {
             Map.entry("group.consumer.assignment.interval.ms", "0"),
             Map.entry("group.consumer.max.session.timeout.ms", "900000"),
             Map.entry("group.consumer.session.timeout.ms", "900000"));
+
+    /** With these, Ottla does what Kafka does without a setting. */
+    private static final Map<String, String> OTTLA_ALONE = Map.of(
+            "ottla.retention.by", "timestamp",
+            "ottla.group.share.auto.offset.reset", "latest",
+            "ottla.group.share.isolation.level", "read_uncommitted",
+            "ottla.group.share.dead.letters.enable", "false");
 
     private static final Map<String, String> KAFKA_ALONE = Map.of(
             "controller.quorum.append.linger.ms", "0",
@@ -76,7 +84,8 @@ final class Brokers implements AutoCloseable {
                 .with("ottla.tier.url", peers.folder("twin-store").toUri().toString())
                 .with("ottla.tier.cache.bytes", "8388608")
                 .with("remote.log.manager.task.interval.ms", "50")
-                .with("remote.fetch.max.wait.ms", "20000");
+                .with("remote.fetch.max.wait.ms", "20000")
+                .with(OTTLA_ALONE);
         for (Map.Entry<String, String> setting : SETTINGS.entrySet()) {
             settings = settings.with(setting.getKey(), setting.getValue());
         }

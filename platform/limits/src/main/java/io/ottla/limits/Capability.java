@@ -54,8 +54,6 @@ public enum Capability {
     USER_RECEIPTS(5),
     /** A node has several fetch sessions with a leader's node. Older versions close the first when the second opens. */
     LEADER_STREAMS(5),
-    /** The write-ahead log has more than two files. Older versions would not replay them. */
-    WRITE_AHEAD_LANES(5),
     /** A restored topic stores where it came from, and a restore in place asks the controller to skip ids and epochs. */
     RESTORE_ORIGINS(5),
     /** A link stores the deadlines of promotes and how far it has compared promoted topics. Its keeper can accept single gaps. */
@@ -71,8 +69,6 @@ public enum Capability {
     REPLICATED_DEFAULTS(6),
     /** A replica that forced each record stays eligible through a crash. Older versions do not say what they have forced. */
     DURABLE_ELIGIBILITY(6),
-    /** A log keeps when its records arrived, and tells its followers and the store. Older versions would not read that. */
-    ARRIVAL_TIMES(6),
     /** Each share group has dead letters unless it is told otherwise. Older versions would not guard them. */
     DEFAULT_DEAD_LETTERS(6);
 

@@ -98,7 +98,8 @@ public final class AutoTopicCreation {
     }
 
     private NewTopic newTopic(String name) {
-        return InternalTopics.find(name, broker.settings().get())
+        return InternalTopics.find(
+                        name, broker.settings().get(), broker.metadata().image())
                 .orElseGet(() -> new NewTopic(name, CLUSTER_DEFAULT, CLUSTER_DEFAULT, Map.of(), Map.of()));
     }
 

@@ -1,7 +1,9 @@
 package io.ottla.protocol.api.topic;
 
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.config.TopicSettings;
 import io.ottla.actors.controller.Controller.NewTopic;
+import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.coordinators.share.ShareStateTopic;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,21 +13,25 @@ import org.apache.kafka.common.internals.Topic;
 
 /** How the topics are made in which coordinators keep their state. */
 final class InternalTopics {
+    private static final String MIN_ISR = "transaction.state.log.min.isr";
+
     private InternalTopics() {}
 
     /** The internal topic of this name as these settings want it, if it is one that coordinators use. */
-    static Optional<NewTopic> find(String name, BrokerSettings settings) {
+    static Optional<NewTopic> find(String name, BrokerSettings settings, MetadataImage image) {
         return switch (name) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> Optional.of(groups(settings));
-            case Topic.TRANSACTION_STATE_TOPIC_NAME -> Optional.of(transactions(settings));
-            case ShareStateTopic.NAME -> Optional.of(ShareStateTopic.of(settings));
+            case Topic.TRANSACTION_STATE_TOPIC_NAME -> Optional.of(transactions(settings, image));
+            case ShareStateTopic.NAME -> Optional.of(ShareStateTopic.of(settings, image));
             default -> Optional.empty();
         };
     }
 
     /** The wanted topic. If coordinators use it, what the client has left out is as they need it. */
-    static NewTopic complete(NewTopic wanted, BrokerSettings settings) {
-        return find(wanted.name(), settings).map(own -> complete(wanted, own)).orElse(wanted);
+    static NewTopic complete(NewTopic wanted, BrokerSettings settings, MetadataImage image) {
+        return find(wanted.name(), settings, image)
+                .map(own -> complete(wanted, own))
+                .orElse(wanted);
     }
 
     private static NewTopic complete(NewTopic wanted, NewTopic own) {
@@ -57,22 +63,25 @@ final class InternalTopics {
                         Integer.toString(settings.getInt("offsets.topic.segment.bytes"))));
     }
 
-    private static NewTopic transactions(BrokerSettings settings) {
+    private static NewTopic transactions(BrokerSettings settings, MetadataImage image) {
         return new NewTopic(
                 Topic.TRANSACTION_STATE_TOPIC_NAME,
                 settings.getInt("transaction.state.log.num.partitions"),
                 settings.getInt("transaction.state.log.replication.factor"),
                 Map.of(),
-                Map.of(
-                        TopicConfig.CLEANUP_POLICY_CONFIG,
-                        TopicConfig.CLEANUP_POLICY_COMPACT,
-                        TopicConfig.COMPRESSION_TYPE_CONFIG,
-                        "uncompressed",
-                        TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
-                        "false",
-                        TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
-                        Integer.toString(settings.getInt("transaction.state.log.min.isr")),
-                        TopicConfig.SEGMENT_BYTES_CONFIG,
-                        Integer.toString(settings.getInt("transaction.state.log.segment.bytes"))));
+                TopicSettings.withMinimum(
+                        Map.of(
+                                TopicConfig.CLEANUP_POLICY_CONFIG,
+                                TopicConfig.CLEANUP_POLICY_COMPACT,
+                                TopicConfig.COMPRESSION_TYPE_CONFIG,
+                                "uncompressed",
+                                TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+                                "false",
+                                TopicConfig.SEGMENT_BYTES_CONFIG,
+                                Integer.toString(settings.getInt("transaction.state.log.segment.bytes"))),
+                        MIN_ISR,
+                        settings.getInt(MIN_ISR),
+                        settings,
+                        image));
     }
 }

@@ -168,7 +168,7 @@ public final class TopicCreations {
                 wanted.name(), wanted.numPartitions(), wanted.replicationFactor(), assignments(wanted), configs);
         accepted.put(
                 wanted.name(),
-                InternalTopics.complete(topic, cluster.broker().settings().get()));
+                InternalTopics.complete(topic, cluster.broker().settings().get(), cluster.image()));
     }
 
     private static Map<Integer, List<Integer>> assignments(CreatableTopic wanted) {
