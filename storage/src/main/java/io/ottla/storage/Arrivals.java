@@ -37,7 +37,10 @@ public record Arrivals(List<Mark> marks) {
                 .sorted(Comparator.comparingLong(Mark::offset)
                         .thenComparing(Comparator.comparingLong(Mark::byMs).reversed()))
                 .forEachOrdered(mark -> {
-                    if (mark.byMs() > (rising.isEmpty() ? 0 : rising.get(rising.size() - 1).byMs())) {
+                    if (mark.byMs()
+                            > (rising.isEmpty()
+                                    ? 0
+                                    : rising.get(rising.size() - 1).byMs())) {
                         rising.add(mark);
                     }
                     if (rising.size() > MAX_MARKS) {

@@ -40,7 +40,8 @@ public final class LogSalvage {
     /** The offsets {@code [from, to)} are lost, and these transactions had their markers there. */
     public record Loss(long from, long to, List<LostMarker> markers) {}
 
-    private LogSalvage(LogContext context, TopicPartition partition, Path folder, Map<Long, Outcome> stated) throws IOException {
+    private LogSalvage(LogContext context, TopicPartition partition, Path folder, Map<Long, Outcome> stated)
+            throws IOException {
         this.context = context;
         this.partition = partition;
         this.directory = folder;
@@ -57,7 +58,8 @@ public final class LogSalvage {
      * @param stated the outcomes of the transactions that the files cannot decide, by their first offsets
      */
     public static LogSalvage plan(
-            LogContext context, TopicPartition partition, Path folder, boolean clean, Map<Long, Outcome> stated) throws IOException {
+            LogContext context, TopicPartition partition, Path folder, boolean clean, Map<Long, Outcome> stated)
+            throws IOException {
         LogSalvage salvage = new LogSalvage(context, partition, folder, stated);
         salvage.survey(clean);
         salvage.decide();

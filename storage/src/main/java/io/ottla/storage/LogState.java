@@ -49,7 +49,8 @@ final class LogState {
     private long replacements;
     private volatile LogView view;
 
-    private LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs) throws IOException {
+    private LogState(LogContext context, LogOpening opening, LogConfig config, LoadedLog loaded, long nowMs)
+            throws IOException {
         this.context = context;
         this.partition = opening.partition();
         this.directory = opening.directory();

@@ -431,9 +431,7 @@ public final class PartitionLog implements AutoCloseable {
             return log.flush.prepareSealed(log.segments, log.truncations.count(), nowMs);
         }
         try {
-            return log.config.isDurable()
-                    ? withStart(log.flush.prepareAwaited(log, nowMs))
-                    : prepareFlush(nowMs);
+            return log.config.isDurable() ? withStart(log.flush.prepareAwaited(log, nowMs)) : prepareFlush(nowMs);
         } catch (IOException failure) {
             throw log.failed("preparing a flush", failure);
         }

@@ -64,7 +64,8 @@ public final class TieredView {
         try {
             for (int index = 0; index < view.segmentCount(); index++) {
                 SegmentView one = view.segment(index);
-                long arrivedMs = view.arrivals().lastBelowMs(view.nextOffset(index), one.segment().writtenMs());
+                long arrivedMs = view.arrivals()
+                        .lastBelowMs(view.nextOffset(index), one.segment().writtenMs());
                 segments.add(new LocalSegment(
                         one.baseOffset(),
                         view.nextOffset(index),

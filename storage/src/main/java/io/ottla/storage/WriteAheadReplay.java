@@ -71,7 +71,8 @@ final class WriteAheadReplay {
     static void run(Disk disk, Path root, DirectoryCheckpoints checkpoints, int threads) throws IOException {
         List<Path> files =
                 WriteAheadFile.paths(root).stream().filter(disk::exists).toList();
-        if (files.isEmpty() && disk.exists(root.resolve(DirectoryCheckpoints.CLEAN_SHUTDOWN))) {
+        boolean hasCrashed = disk.exists(root) && !disk.exists(root.resolve(DirectoryCheckpoints.CLEAN_SHUTDOWN));
+        if (files.isEmpty() && !hasCrashed) {
             return;
         }
         WriteAheadReplay replay = new WriteAheadReplay(disk, root);

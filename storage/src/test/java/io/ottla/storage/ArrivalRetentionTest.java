@@ -233,7 +233,8 @@ class ArrivalRetentionTest {
             copyTo(copies.get(which), nowMs);
             long now = nowMs;
             long due = arrivedMs.stream().filter(ms -> now - ms > WEEK).count();
-            long overdue = arrivedMs.stream().filter(ms -> now - ms > WEEK + HOUR).count();
+            long overdue =
+                    arrivedMs.stream().filter(ms -> now - ms > WEEK + HOUR).count();
             assertThat(startAt(copies.get(which), nowMs)).isBetween(overdue, due);
             assertThat(startAt(log, nowMs)).isEqualTo(due);
         }

@@ -254,7 +254,8 @@ class SlowVolumeTest {
         }
 
         assertThat(lines.list)
-                .filteredOn(line -> line.getThreadName().equals(Thread.currentThread().getName()))
+                .filteredOn(line ->
+                        line.getThreadName().equals(Thread.currentThread().getName()))
                 .extracting(ILoggingEvent::getLevel)
                 .containsExactly(Level.INFO);
     }

@@ -79,8 +79,7 @@ class TopicCaseTest {
     void aVolumeThatKnowsCaseHasKafkasNames() {
         LogDirectory directory = directory(memory);
 
-        assertThat(NAMES)
-                .allMatch(topic -> filled(directory, topic).directory().equals(ROOT.resolve(topic + "-0")));
+        assertThat(NAMES).allMatch(topic -> filled(directory, topic).directory().equals(ROOT.resolve(topic + "-0")));
     }
 
     @ParameterizedTest

@@ -16,13 +16,7 @@ import java.util.Arrays;
  * @param leaderStreams fetch streams to each leader's node
  */
 public record NodeThreads(
-        int eventLoops,
-        int partitions,
-        int actors,
-        int network,
-        int disk,
-        int checks,
-        int leaderStreams) {
+        int eventLoops, int partitions, int actors, int network, int disk, int checks, int leaderStreams) {
 
     /** The setting that is false for nodes that share a machine. */
     public static final String FOLLOW_CORES = "ottla.threads.follow.cores";

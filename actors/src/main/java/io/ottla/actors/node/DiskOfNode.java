@@ -161,7 +161,12 @@ final class DiskOfNode implements AutoCloseable {
     /** A stalled directory is not asked, so its sizes are unknown. */
     LogDirs.Description describe() {
         return work.isStalled() && !failed
-                ? new LogDirs.Description(directory.path().toString(), false, -1, -1, directory.watch().fsyncs())
+                ? new LogDirs.Description(
+                        directory.path().toString(),
+                        false,
+                        -1,
+                        -1,
+                        directory.watch().fsyncs())
                 : describe(directory::totalBytes);
     }
 
@@ -178,7 +183,11 @@ final class DiskOfNode implements AutoCloseable {
         }
         try {
             return new LogDirs.Description(
-                    directory.path().toString(), false, totalBytes.getAsLong(), directory.usableBytes(), directory.watch().fsyncs());
+                    directory.path().toString(),
+                    false,
+                    totalBytes.getAsLong(),
+                    directory.usableBytes(),
+                    directory.watch().fsyncs());
         } catch (StorageException failure) {
             tellIfDiskFailed(failure);
             return offline();

@@ -85,11 +85,7 @@ public final class Disks implements AutoCloseable {
      * @param held the logs that the node has had; closed with the directories
      */
     public Disks(
-            List<LogDirectory> directories,
-            List<Path> absent,
-            int recoveryThreads,
-            int moveThreads,
-            HeldLogs held) {
+            List<LogDirectory> directories, List<Path> absent, int recoveryThreads, int moveThreads, HeldLogs held) {
         this.held = held;
         List<DiskOfNode> made = new ArrayList<>();
         for (int i = 0; i < directories.size(); i++) {

@@ -10,6 +10,7 @@ import io.ottla.storage.LogDirectoryOptions;
 import io.ottla.storage.PartitionLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.directory.LogDirectory;
+import io.ottla.storage.disk.Fsyncs;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +38,30 @@ class DirectoryWorkTest {
             disk.setCapacity(Long.MAX_VALUE);
             work.checkpoint();
 
+            assertThat(findings(work)).isEmpty();
+        }
+    }
+
+    @Test
+    void slowFsyncsAreAWarningUntilProbesFindTheIdleDiskQuick() {
+        try (LogDirectory directory = Fixture.directory(new InMemoryDisk())) {
+            DirectoryWork work = new DirectoryWork(directory);
+            Fsyncs fsyncs = directory.watch().fsyncs();
+            work.timeFsyncs();
+            assertThat(fsyncs.awaited()).as("the probe at the start").isEqualTo(2);
+
+            for (int second = 0; second < 30; second++) {
+                fsyncs.add(Fsyncs.Kind.SHARED, 80_000_000);
+                work.timeFsyncs();
+            }
+            assertThat(findings(work)).singleElement().satisfies(found -> {
+                assertThat(found.kind()).isEqualTo(WarningKind.SLOW_FSYNC);
+                assertThat(found.reason()).contains("80 ms");
+            });
+
+            for (int second = 0; second < 10; second++) {
+                work.timeFsyncs();
+            }
             assertThat(findings(work)).isEmpty();
         }
     }

@@ -251,7 +251,8 @@ class DamagedFollowerTest {
         ScriptedReplica replica = new ScriptedReplica(
                 empty, KEEPS_DELETIONS.toBuilder().segmentBytes(1 << 20).build());
         replica.tell(new Partition.Follow(Images.withoutNodeOne(2, 2)));
-        replica.tell(new Partition.FromLeader(replica, Errors.NONE, null, batchAt(50), 52, 0, replacedBelow, Arrivals.NONE));
+        replica.tell(
+                new Partition.FromLeader(replica, Errors.NONE, null, batchAt(50), 52, 0, replacedBelow, Arrivals.NONE));
         sends(replica, 51, 52);
         replica.tell(new Partition.Follow(afterUncleanElectionOf(3)));
 

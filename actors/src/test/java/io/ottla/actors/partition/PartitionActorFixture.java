@@ -72,7 +72,10 @@ abstract class PartitionActorFixture {
     }
 
     void start(LogConfig config, int minInSyncReplicas, Executor flushes) {
-        PartitionActor.DiskThreads threads = new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), flushes);
+        start(config, minInSyncReplicas, new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), flushes));
+    }
+
+    void start(LogConfig config, int minInSyncReplicas, PartitionActor.DiskThreads threads) {
         handle.bind(kit.spawn(PartitionActor.create(
                 NODE,
                 handle,

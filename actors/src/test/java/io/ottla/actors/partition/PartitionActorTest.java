@@ -3,11 +3,13 @@ package io.ottla.actors.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.config.LogConfig;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.compress.Compression;
@@ -107,12 +109,7 @@ class PartitionActorTest extends PartitionActorFixture {
         assertThat(answers).as("nothing is on the disk").isEmpty();
 
         first.run();
-        Runnable second = forces.poll(10, TimeUnit.SECONDS);
-        assertThat(answer()).isInstanceOf(AppendReply.Accepted.class);
-        assertThat(answers).as("what came after the first was due").isEmpty();
-
-        second.run();
-        for (int i = 0; i < 20; i++) {
+        for (int i = 0; i < 21; i++) {
             assertThat(answer()).isInstanceOf(AppendReply.Accepted.class);
         }
         assertThat(forces).isEmpty();
@@ -195,5 +192,33 @@ class PartitionActorTest extends PartitionActorFixture {
 
         assertThat(before.get(10, TimeUnit.SECONDS).producers()).hasSize(1);
         assertThat(after.get(10, TimeUnit.SECONDS).producers()).isEmpty();
+    }
+
+    @Test
+    void batchesThatOutgrowTheWriteAheadLogShareAnFsyncOnAnotherThread() throws InterruptedException {
+        BlockingQueue<Runnable> own = new LinkedBlockingQueue<>();
+        BlockingQueue<Runnable> shared = new LinkedBlockingQueue<>();
+        directory.writeAhead().start(WriteAheadLog.FILE_BYTES, Runnable::run);
+        start(
+                LogConfig.builder().flushMessages(1).build(),
+                1,
+                new PartitionActor.DiskThreads(ForkJoinPool.commonPool(), own::add, shared::add, own::add));
+        lead(1, List.of(NODE));
+        append("first", ACKS_LEADER, 1);
+        own.take().run();
+        answer();
+        for (int batch = 0; batch < 5; batch++) {
+            append("x".repeat(16_000), ACKS_LEADER, 1);
+        }
+        await().until(() -> view().logEndOffset() == 6);
+
+        shared.take().run();
+
+        assertThat(own).hasSize(1);
+        assertThat(answers).as("acks=1 waits for the disk").isEmpty();
+        own.take().run();
+        for (int batch = 0; batch < 5; batch++) {
+            assertThat(answer()).isInstanceOf(AppendReply.Accepted.class);
+        }
     }
 }

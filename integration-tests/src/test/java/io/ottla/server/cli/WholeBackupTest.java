@@ -341,7 +341,11 @@ class WholeBackupTest {
     /** What the replicas of the topic's first partition have stored of when its late records arrived. */
     private static List<String> arrivals(Site site, String topic) throws Exception {
         List<String> found = new ArrayList<>();
-        for (var directories : site.admin.describeLogDirs(List.of(1, 2)).allDescriptions().get().values()) {
+        for (var directories : site.admin
+                .describeLogDirs(List.of(1, 2))
+                .allDescriptions()
+                .get()
+                .values()) {
             for (String directory : directories.keySet()) {
                 Path file = Path.of(directory, topic + "-0", "arrival-times");
                 if (Files.exists(file)) {

@@ -206,7 +206,9 @@ public final class NodeStats implements BrokerStats {
             if (directory.failed()) {
                 failed++;
             } else if (directory.totalBytes() > 0 && directory.usableBytes() >= 0) {
-                volumes.put(directory.path(), new Volume(directory.totalBytes(), directory.usableBytes(), totals(directory.fsyncs())));
+                volumes.put(
+                        directory.path(),
+                        new Volume(directory.totalBytes(), directory.usableBytes(), totals(directory.fsyncs())));
             }
         }
         ProcessIo process = ProcessIo.read(ProcessIo.OF_THIS_PROCESS);

@@ -16,12 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -74,9 +70,12 @@ final class FolderScan {
         Map<String, FoundLog> intact = new ConcurrentHashMap<>();
         int threads = Math.min(context.options().openingThreads(), entries.size() / FOLDERS_PER_THREAD);
         if (threads > 1) {
-            SideBySide.forEach(entries, threads, entry -> PartitionFolder.parse(entry.name())
-                    .flatMap(log -> readIntact(log, entry.name()))
-                    .ifPresent(log -> intact.put(entry.name(), log)));
+            SideBySide.forEach(
+                    entries,
+                    threads,
+                    entry -> PartitionFolder.parse(entry.name())
+                            .flatMap(log -> readIntact(log, entry.name()))
+                            .ifPresent(log -> intact.put(entry.name(), log)));
         }
         return intact;
     }

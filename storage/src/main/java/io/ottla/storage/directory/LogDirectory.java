@@ -495,7 +495,7 @@ public final class LogDirectory implements AutoCloseable {
 
     /** Call before a partition gets a new folder here. No power failure then brings back an earlier one, or its checkpoints. */
     void forgetForGood(TopicPartition partition) throws IOException {
-        forceRenames(renames.get());
+        forceDeletions();
         checkpoints.forgetForGood(partition);
     }
 
@@ -512,6 +512,11 @@ public final class LogDirectory implements AutoCloseable {
             forceRenames(number);
             deletionOf(doomed).run();
         });
+    }
+
+    /** Returns once no power failure can bring back a folder that was deleted so far. */
+    public void forceDeletions() {
+        forceRenames(renames.get());
     }
 
     /** Makes the renames of deleted folders durable, up to this one. The partitions of a deleted topic share the fsync. */

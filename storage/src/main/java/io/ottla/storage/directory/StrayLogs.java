@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class StrayLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
-    private static final Pattern FILE_OF_A_LOG =
-            Pattern.compile("\\d{20}\\..+|.+\\.tmp|partition\\.metadata|leader-epoch-checkpoint|log-notes|arrival-times|moved-from");
+    private static final Pattern FILE_OF_A_LOG = Pattern.compile(
+            "\\d{20}\\..+|.+\\.tmp|partition\\.metadata|leader-epoch-checkpoint|log-notes|arrival-times|moved-from");
 
     private final LogDirectory directory;
     private final LogContext context;

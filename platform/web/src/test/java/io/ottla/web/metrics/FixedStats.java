@@ -103,7 +103,11 @@ public record FixedStats(int topicCount, Optional<Cluster> cluster) implements B
 
     @Override
     public Disks disks() {
-        return new Disks(601, Map.of("/data", new Volume(605, 604, Map.of("shared", new FsyncTotal(606, 6.5)))), OptionalLong.of(602), OptionalLong.of(603));
+        return new Disks(
+                601,
+                Map.of("/data", new Volume(605, 604, Map.of("shared", new FsyncTotal(606, 6.5)))),
+                OptionalLong.of(602),
+                OptionalLong.of(603));
     }
 
     @Override

@@ -384,7 +384,7 @@ class ReplicaFetchesTest extends ReplicaFetchesFixture {
         FetchKey key = new FetchKey(TestBroker.ORDERS_ID, "", 0);
         PartitionRead read = new PartitionReader(cluster.broker())
                 .read(
-                        new Consumer(new Access(Authorizer.ALLOW_ALL, caller(), "Fetch"), false, true, rack),
+                        new Consumer(new Access(Authorizer.ALLOW_ALL, caller(), "Fetch"), false, true, rack, false),
                         new FetchPosition(key, 0, 1000, -1, -1),
                         new ReadBudget(1000));
         read.release();
