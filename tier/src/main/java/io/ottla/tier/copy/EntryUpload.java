@@ -98,7 +98,8 @@ final class EntryUpload {
                             : new Piece(export, piece.get(0).position(), position));
         }
         Arrivals arrivals = part.view().arrivals().from(first).below(next);
-        byte[] summary = TierCodec.encode(new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt), arrivals.marks()));
+        byte[] summary = TierCodec.encode(
+                new Summary(chunks, aborted, producers, sealed.map(SealedChunks::salt), arrivals.marks()));
         String stem = stems.apply(summary);
         putAll(stem, pieces);
         if (export.isOutdated()) {

@@ -112,7 +112,8 @@ final class CommitInvariants {
                 .sum();
         boolean tooOld = shape.retentionMs() >= 0
                 && (last == null
-                        || world.wallMs() - Collections.max(last.getValue().timestamps()) > shape.retentionMs());
+                        || last.getValue().timestamps().stream()
+                                .allMatch(ms -> world.wallMs() - Producers.retainedFromMs(ms) > shape.retentionMs()));
         boolean tooMuch = shape.retentionBytes() >= 0 && left >= shape.retentionBytes();
         world.check(
                 tooOld || tooMuch,

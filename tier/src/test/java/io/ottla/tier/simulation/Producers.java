@@ -7,6 +7,7 @@ import io.ottla.actors.partition.AppendReply;
 import io.ottla.storage.append.AppendOrigin;
 import io.ottla.storage.producer.ProducerStateSummary;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /** Idempotent and transactional producers, and their coordinator. They also write to deposed leaders. */
 final class Producers {
+    private static final long BACKFILL_MS = Duration.ofDays(400).toMillis();
+
     private final Cluster cluster;
     private final World world;
     private final List<Producer> producers = new ArrayList<>();
@@ -41,6 +44,17 @@ final class Producers {
         }
     }
 
+    /** A third of the time, the producers write a backfill. */
+    private long timestampMs() {
+        long ordinaryMs = world.wallMs() + world.random.nextInt(1_000) - 700;
+        return world.wallMs() / 4_000 % 3 == 0 ? world.wallMs() - BACKFILL_MS : ordinaryMs;
+    }
+
+    /** From when a record with this timestamp must stay for the retention. */
+    static long retainedFromMs(long timestampMs) {
+        return timestampMs < World.BEGIN_MS - BACKFILL_MS / 2 ? timestampMs + BACKFILL_MS : timestampMs;
+    }
+
     /** The last producer writes seldom, so that its retries concern batches in the store. */
     void produce(HostedReplica leader) {
         Producer producer = producers.get(world.chance(0.04) ? 4 : world.random.nextInt(4));
@@ -50,7 +64,7 @@ final class Producers {
             Arrays.setAll(
                     producer.last,
                     index -> new SimpleRecord(
-                            world.wallMs() + world.random.nextInt(1_000) - 700,
+                            timestampMs(),
                             ("value " + world.random.nextInt(1_000)).getBytes(StandardCharsets.UTF_8)));
         }
         MemoryRecords records = producer.transactional

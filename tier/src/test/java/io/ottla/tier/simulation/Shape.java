@@ -18,6 +18,7 @@ record Shape(
     private static final Map<String, String> QUICK = Map.of(
             "remote.log.manager.task.retry.backoff.ms", "100",
             "remote.log.manager.task.retry.backoff.max.ms", "1000",
+            "log.flush.interval.messages", String.valueOf(Long.MAX_VALUE),
             "log.retention.check.interval.ms", "1000",
             "log.segment.delete.delay.ms", "1000");
     static final BrokerSettings BROKER = BrokerSettings.of(QUICK);

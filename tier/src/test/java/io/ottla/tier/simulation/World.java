@@ -14,7 +14,7 @@ import org.slf4j.helpers.MessageFormatter;
 
 /** The clock, the chance and the verdict of one run. */
 final class World {
-    private static final long BEGIN_MS = 1_700_000_000_000L;
+    static final long BEGIN_MS = 1_700_000_000_000L;
     private static final int MAX_NESTED_WAITS = 4;
     private static final boolean TRACES = Boolean.getBoolean("ottla.trace");
 
