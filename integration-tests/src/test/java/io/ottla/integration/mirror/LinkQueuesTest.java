@@ -5,6 +5,7 @@ import static io.ottla.integration.mirror.Side.LINKS;
 import static io.ottla.integration.mirror.Side.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ottla.admin.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +98,7 @@ class LinkQueuesTest {
 
     @Test
     void aShareGroupDoesNotSkipAPartitionInWhichItHasAcknowledgedNothing() {
+        Settings.ofGroup(EAST.admin, "fresh").set(Map.of("share.auto.offset.reset", "latest"));
         WEST.mirror("fresh", EAST);
         result(EAST.admin
                 .createPartitions(Map.of("fresh", NewPartitions.increaseTo(2)))
