@@ -1,5 +1,6 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.node.forced.UnforcedTopicsFile;
 import io.ottla.actors.journal.DurableFile;
 import io.ottla.actors.journal.QuorumFolder;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.ottla.actors.node;
 
+import io.ottla.actors.node.forced.UnforcedTopics;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;

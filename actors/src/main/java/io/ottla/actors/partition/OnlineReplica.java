@@ -90,7 +90,7 @@ abstract class OnlineReplica implements Role {
     private Role onCheckForced(Partition.CheckForced asked) {
         return guarded(() -> {
             log.flushes().startIfDue();
-            asked.check().look(log.files());
+            asked.check().look(log.view().logEndOffset(), log.files().flushedOffset());
         });
     }
 

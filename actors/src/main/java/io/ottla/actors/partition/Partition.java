@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.readers.DataWaiter;

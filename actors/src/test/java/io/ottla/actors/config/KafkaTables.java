@@ -1,5 +1,6 @@
 package io.ottla.actors.config;
 
+import java.util.Map;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,6 +9,15 @@ import java.util.List;
 
 /** What Apache Kafka 4.4.0 itself says, recorded from its jars and from a running broker. */
 public final class KafkaTables {
+    /** Ottla's defaults where Kafka's lose data (safety rule S5). */
+    public static final Map<String, String> SAFER_DEFAULTS = Map.of(
+            "log.flush.interval.messages", "1",
+            "flush.messages", "1",
+            "default.replication.factor", "3",
+            "min.insync.replicas", "2",
+            "share.auto.offset.reset", "earliest",
+            "share.isolation.level", "read_committed");
+
     private KafkaTables() {}
 
     /** The rows of a recorded table, without its heading. */

@@ -12,10 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicSettingsTest {
+    private static final LogConfig SAFE = LogConfig.DEFAULT.toBuilder().flushMessages(1).retainsByArrival(true).build();
+
     @Test
-    void hasKafkasDefaultsAndIsDurable() {
+    void hasKafkasDefaultsExceptForFsyncAndArrival() {
         assertThat(TopicSettings.toLogConfig(Map.of(), BrokerSettings.defaults()))
-                .isEqualTo(LogConfig.DEFAULT.toBuilder().flushMessages(1).build());
+                .isEqualTo(SAFE);
         assertThat(TopicSettings.minInSyncReplicas(Map.of(), BrokerSettings.defaults(), MetadataImage.EMPTY))
                 .isEqualTo(1);
         assertThat(TopicSettings.uncleanLeaderElection(Map.of(), BrokerSettings.defaults()))
@@ -78,7 +80,7 @@ class TopicSettingsTest {
         Map<String, String> overrides = Map.of("retention.ms", "soon", "from.the.future", "1");
 
         assertThat(TopicSettings.toLogConfig(overrides, BrokerSettings.defaults()))
-                .isEqualTo(LogConfig.DEFAULT.toBuilder().flushMessages(1).build());
+                .isEqualTo(SAFE);
     }
 
     @ParameterizedTest

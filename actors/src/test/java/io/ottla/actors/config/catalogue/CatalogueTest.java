@@ -1,5 +1,6 @@
 package io.ottla.actors.config.catalogue;
 
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -31,12 +32,12 @@ class CatalogueTest {
 
     @Test
     void knowsEveryGroupSettingAsKafkaDoes() {
-        Map<String, String> own =
-                Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed");
-        for (String[] row : KafkaTables.rows("kafka-group-settings.tsv")) {
-            row[2] = own.getOrDefault(row[0], row[2]);
-            assertSame(Catalogue.GROUP, row);
-        }
+        KafkaTables.rows("kafka-group-settings.tsv").forEach(row -> assertSame(Catalogue.GROUP, row));
+    }
+
+    @Test
+    void theManualNamesEachDefaultThatIsSaferThanKafkas() {
+        assertThat(Path.of("../docs/compatibility.md")).content().contains(KafkaTables.SAFER_DEFAULTS.keySet());
     }
 
     @Test
@@ -185,7 +186,7 @@ class CatalogueTest {
         Setting setting = catalogue.get(row[0]);
         assertThat(setting.type()).as(row[0]).hasToString(row[1]);
         if (!WITH_OWN_DEFAULT.contains(row[0])) {
-            assertThat(setting.defaultText().orElse("null")).as(row[0]).isEqualTo(row[2]);
+            assertThat(setting.defaultText().orElse("null")).as(row[0]).isEqualTo(KafkaTables.SAFER_DEFAULTS.getOrDefault(row[0], row[2]));
         }
         assertThat(setting.importance()).as(row[0]).hasToString(row[3]);
         assertThat(setting.internal()).as(row[0]).isEqualTo(Boolean.parseBoolean(row[4]));

@@ -168,6 +168,12 @@ class ConfigDescriberTest {
                     .replace("earliest", "latest")
                     .replace("read_committed", "read_uncommitted");
         }
+        if (KafkaTables.SAFER_DEFAULTS.containsKey(name)) {
+            String ours = KafkaTables.SAFER_DEFAULTS.get(name);
+            String kafkas = name.contains("flush") ? Long.toString(Long.MAX_VALUE) : "1";
+            return line.replace("\t" + ours + "\tDEFAULT", "\t" + kafkas + "\tDEFAULT")
+                    .replace("=" + ours + "@DEFAULT", "=" + kafkas + "@DEFAULT");
+        }
         return WITH_OWN_DEFAULT.contains(name) ? line.replaceAll("; [^ ]+@DEFAULT;$", ";") : line;
     }
 

@@ -34,7 +34,7 @@ class ClusterLevelTest {
     @Test
     void aClusterThatOneNodeBeginsHasTheNewestLevelFromItsFirstEvent() {
         assertThat(level(MetadataReplay.replay(MetadataImage.EMPTY, ClusterLevel.begin(1))))
-                .isEqualTo(5);
+                .isEqualTo(6);
     }
 
     @ParameterizedTest

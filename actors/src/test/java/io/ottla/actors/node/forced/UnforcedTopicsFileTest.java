@@ -1,4 +1,4 @@
-package io.ottla.actors.node;
+package io.ottla.actors.node.forced;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

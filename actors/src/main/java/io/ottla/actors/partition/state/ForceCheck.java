@@ -1,6 +1,4 @@
-package io.ottla.actors.partition;
-
-import io.ottla.storage.PartitionLog;
+package io.ottla.actors.partition.state;
 
 /**
  * Finds out when a replica that has become durable has forced its older records too. The node sends the same check until it has passed.
@@ -12,9 +10,10 @@ public final class ForceCheck {
 
     private volatile boolean passed;
 
-    void look(PartitionLog log) {
-        olderBelow = Math.min(olderBelow, log.view().logEndOffset());
-        passed = log.flushedOffset() >= olderBelow;
+    /** Takes the offsets of the log as it is now. */
+    public void look(long endOffset, long flushedOffset) {
+        olderBelow = Math.min(olderBelow, endOffset);
+        passed = flushedOffset >= olderBelow;
     }
 
     /** Whether the disk has each record that the replica has counted for; from any thread. */

@@ -1,6 +1,6 @@
-package io.ottla.actors.node;
+package io.ottla.actors.node.forced;
 
-import io.ottla.actors.partition.ForceCheck;
+import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.storage.config.LogConfig;

@@ -1,4 +1,4 @@
-package io.ottla.actors.node;
+package io.ottla.actors.node.forced;
 
 import io.ottla.actors.controller.Controller.ForcedLogs;
 import io.ottla.actors.journal.DurableFile;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * 5L6g3nShT-eMCtK--X86sw                    one line for each topic's id
  * </pre>
  */
-final class UnforcedTopicsFile {
+public final class UnforcedTopicsFile {
     private static final Logger log = LoggerFactory.getLogger(UnforcedTopicsFile.class);
     private static final String FILE = "unforced-topics";
 
@@ -42,19 +42,19 @@ final class UnforcedTopicsFile {
     private boolean failing;
 
     /** Reads the file in this folder. A node without a folder keeps none. */
-    UnforcedTopicsFile(Optional<Path> folder, Executor writer) {
+    public UnforcedTopicsFile(Optional<Path> folder, Executor writer) {
         this.file = folder.map(path -> path.resolve(FILE));
         this.writer = writer;
         this.atStart = file.filter(Files::exists).flatMap(UnforcedTopicsFile::read);
     }
 
     /** What the last process that wrote the file has forced; empty if nothing is known to be. */
-    Optional<ForcedLogs> atStart() {
+    public Optional<ForcedLogs> atStart() {
         return atStart;
     }
 
     /** Replaces the file, and completes when the disk has it. */
-    CompletionStage<@Nullable Void> write(UUID incarnation, UnforcedTopics.Listed list) {
+    public CompletionStage<@Nullable Void> write(UUID incarnation, UnforcedTopics.Listed list) {
         String text = list.topics().map(topics -> format(incarnation, topics)).orElse("");
         return CompletableFuture.runAsync(() -> file.ifPresent(path -> replace(path, text)), writer);
     }
