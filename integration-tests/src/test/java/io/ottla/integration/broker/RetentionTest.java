@@ -71,7 +71,7 @@ class RetentionTest {
         assertThat(log.start()).isZero();
 
         log.set("retention.ms", "1800000");
-        log.set("retention.bytes", "4000");
+        log.set("retention.bytes", "1000");
         await().atMost(PATIENCE).until(() -> log.start() > 0);
         assertThat(log.start()).as("a check has taken only what is too much").isLessThan(100);
 

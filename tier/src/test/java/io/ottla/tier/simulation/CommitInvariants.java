@@ -11,7 +11,6 @@ import io.ottla.actors.controller.TierChange;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.tier.TierPointer;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 

@@ -64,8 +64,7 @@ final class Producers {
             Arrays.setAll(
                     producer.last,
                     index -> new SimpleRecord(
-                            timestampMs(),
-                            ("value " + world.random.nextInt(1_000)).getBytes(StandardCharsets.UTF_8)));
+                            timestampMs(), ("value " + world.random.nextInt(1_000)).getBytes(StandardCharsets.UTF_8)));
         }
         MemoryRecords records = producer.transactional
                 ? MemoryRecords.withTransactionalRecords(
