@@ -89,7 +89,7 @@ final class DirectoryWork implements WarningSource {
         }
         Duration typical = Duration.ofNanos(fsyncs.typicalNanos());
         if (isFirst) {
-            LOG.info("{}: an fsync takes {} ms", directory.path(), typical.toNanos() / 100_000 / 10.0);
+            LOG.info("{}: an fsync takes {} ms", directory.path(), Math.round(typical.toNanos() / 1e5) / 10.0);
         }
         slowFsync = slowFsyncs.look(typical, fsyncs.awaited())
                 ? Finding.of(

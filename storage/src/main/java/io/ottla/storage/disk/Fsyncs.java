@@ -2,7 +2,9 @@ package io.ottla.storage.disk;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /** Counts and times the fsyncs of one log directory. Thread-safe. */
@@ -16,8 +18,7 @@ public final class Fsyncs {
     private static final long LONGEST_GATHER_NANOS = Duration.ofMillis(5).toNanos();
     private static final int GATHERS_IN_AN_FSYNC = 8;
 
-    private final long[] counts = new long[Kind.values().length];
-    private final long[] nanos = new long[Kind.values().length];
+    private final Map<Kind, Total> totals = new EnumMap<>(Kind.class);
     private final long[] window = new long[WINDOW];
     private final long[] sorted = new long[WINDOW];
     private long awaited;
@@ -38,12 +39,14 @@ public final class Fsyncs {
     }
 
     /** The fsyncs of one kind so far, and the sum of their times. */
-    public record Total(long count, long nanos) {}
+    public record Total(long count, long nanos) {
+        private static final Total NONE = new Total(0, 0);
+    }
 
     /** Adds an fsync that has ended. */
     public synchronized void add(Kind kind, long tookNanos) {
-        counts[kind.ordinal()]++;
-        nanos[kind.ordinal()] += tookNanos;
+        Total before = total(kind);
+        totals.put(kind, new Total(before.count() + 1, before.nanos() + tookNanos));
         if (kind != Kind.BACKGROUND) {
             window[(int) (awaited++ % WINDOW)] = tookNanos;
         }
@@ -51,7 +54,7 @@ public final class Fsyncs {
 
     /** The total of this kind. */
     public synchronized Total total(Kind kind) {
-        return new Total(counts[kind.ordinal()], nanos[kind.ordinal()]);
+        return totals.getOrDefault(kind, Total.NONE);
     }
 
     /** How many fsyncs have gone into {@link #typicalNanos} so far. */
