@@ -75,7 +75,7 @@ public final class LogStarts implements OlderOffsets {
         var topics = metadata.image().topics();
         known.keySet().removeIf(one -> topics.topic(one.topicId()).isEmpty());
         Map<Integer, Set<TopicPartition>> byLeader = new HashMap<>();
-        for (TopicPartition partition : wanted) {
+        for (TopicPartition partition : Set.copyOf(wanted)) {
             wanted.remove(partition);
             topics.topic(partition.topic())
                     .flatMap(topic -> topic.partition(partition.partition()))

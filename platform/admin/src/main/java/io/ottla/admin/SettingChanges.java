@@ -25,9 +25,10 @@ record SettingChanges(Admin admin, ConfigResource resource) {
             return List.of();
         }
         List<Config> affected = resource.isDefault() ? ofNodes().toList() : List.of(describe(resource));
-        return changes.keySet().stream()
-                .flatMap(name -> SettingLoss.of(name)
-                        .filter(loss -> affected.stream().anyMatch(one -> loses(loss, one, name, changes.get(name))))
+        return changes.entrySet().stream()
+                .flatMap(change -> SettingLoss.of(change.getKey())
+                        .filter(loss ->
+                                affected.stream().anyMatch(one -> loses(loss, one, change.getKey(), change.getValue())))
                         .stream())
                 .map(SettingLoss::words)
                 .toList();
