@@ -442,8 +442,10 @@ public final class LogDirectory implements AutoCloseable {
 
     private Path create(TopicPartition partition, Uuid topicId, long nowMs) {
         try {
-            forgetForGood(partition);
-            Path folder = newFolder(partition, topicId, free -> context.disk().createDirectories(free));
+            Path folder = newFolder(partition, topicId, free -> {
+                forgetForGood(partition);
+                context.disk().createDirectories(free);
+            });
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
             }
