@@ -97,6 +97,11 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations: {summary: '{{ $labels.instance }} cannot flush logs or checkpoints to disk'}
+      - alert: OttlaSlowFsync
+        expr: ottla_warnings{job="ottla",kind="slow_fsync"} > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: 'The fsyncs of {{ $labels.instance }} are slow, and every write waits for one'}
       - alert: OttlaTooFewVoters
         expr: max by (job) (ottla_warnings{job="ottla",kind="too_few_voters"}) > 0
         for: 10m

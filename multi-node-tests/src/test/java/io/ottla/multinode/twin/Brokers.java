@@ -51,6 +51,7 @@ final class Brokers implements AutoCloseable {
             "ottla.retention.by", "timestamp",
             "ottla.group.share.auto.offset.reset", "latest",
             "ottla.group.share.isolation.level", "read_uncommitted",
+            "ottla.group.share.backoff.ms", "0",
             "ottla.group.share.dead.letters.enable", "false");
 
     private static final Map<String, String> KAFKA_ALONE = Map.of(
@@ -79,7 +80,6 @@ final class Brokers implements AutoCloseable {
      */
     static Brokers start(Peers peers, Duration kafkaSession) {
         NodeSettings settings = NodeSettings.named("twin")
-                .with("ottla.retention.by", "timestamp")
                 .with("remote.log.storage.system.enable", "true")
                 .with("ottla.tier.url", peers.folder("twin-store").toUri().toString())
                 .with("ottla.tier.cache.bytes", "8388608")

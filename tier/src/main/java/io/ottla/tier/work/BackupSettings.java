@@ -1,5 +1,9 @@
 package io.ottla.tier.work;
 
+import io.ottla.actors.metadata.ConfigResource;
+import io.ottla.limits.LetterTopic;
+import java.util.ArrayList;
+import java.util.List;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
@@ -79,28 +83,45 @@ public record BackupSettings(
         return Topic.isInternal(topic) || topic.startsWith("_ottla_") || topic.equals("_schemas");
     }
 
-    /** How the store is to get this topic. */
+    /** How the store is to get this topic. Dead letters have the records of their jobs' topic, so its rules cover them too. */
     public Treatment treatment(MetadataImage image, TopicImage topic) {
         String name = topic.name();
         boolean tiered = image.tiers().topic(topic.id()).enabled();
-        if (!enabled || matches(excluded, name) || (isState(name) && !tiered)) {
+        List<String> origins = withOrigins(image, name);
+        if (!enabled || origins.stream().anyMatch(one -> matches(excluded, one)) || (isState(name) && !tiered)) {
             return Treatment.LEFT_OUT;
         }
         if (tiered) {
             return Treatment.TIERED;
         }
-        // Connect's config topic holds passwords. A node names its placement topic after it.
-        if (matches(encrypted, name)
-                || CONNECT_CONFIGS.matcher(name).matches()
-                || image.topics().topic(name + "-placement").isPresent()
-                || image.tiers()
-                        .backup(topic.id())
-                        .origin()
-                        .filter(TopicBackup.Origin::encrypted)
-                        .isPresent()) {
+        if (origins.stream().anyMatch(one -> isSecret(image, one))) {
             return key.isPresent() ? Treatment.ENCRYPTED : Treatment.LACKS_KEY;
         }
         return Treatment.CLEAR;
+    }
+
+    /** A topic's name, and if it has dead letters, those of the topics that its records have come through. */
+    private static List<String> withOrigins(MetadataImage image, String name) {
+        List<String> names = new ArrayList<>();
+        Optional<String> next = Optional.of(name);
+        while (next.isPresent()) {
+            names.add(next.get());
+            next = LetterTopic.of(next.get(), image.config(ConfigResource.topic(next.get())))
+                    .map(LetterTopic::topic);
+        }
+        return names;
+    }
+
+    private boolean isSecret(MetadataImage image, String name) {
+        // Connect's config topic holds passwords. A node names its placement topic after it.
+        return matches(encrypted, name)
+                || CONNECT_CONFIGS.matcher(name).matches()
+                || image.topics().topic(name + "-placement").isPresent()
+                || image.topics()
+                        .topic(name)
+                        .flatMap(topic -> image.tiers().backup(topic.id()).origin())
+                        .filter(TopicBackup.Origin::encrypted)
+                        .isPresent();
     }
 
     private static boolean matches(Optional<Pattern> pattern, String name) {
