@@ -17,7 +17,7 @@ import java.util.Set;
 final class ActiveMember extends MembershipBehavior {
     private static final Duration VIEW_LAG = Duration.ofMillis(50);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
-    private static final Duration LOOK_FOR_STRANGERS = Duration.ofSeconds(5);
+    static final Duration LOOK_FOR_STRANGERS = Duration.ofSeconds(5);
 
     private final Admissions admissions;
     private final Downing downing;

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param wantedNodeId the number given by the operator, if any
  * @param belonging the cluster the folders belong to; empty if they are new, or have lost the journal
  * @param formerly the cluster and id that the log directories name, if the journal is lost. The node then only joins that cluster
+ * @param listens whether a new node first listens for a cluster that has had a node at its address, and then begins none
  */
 public record MembershipSettings(
         Path folder,
@@ -21,19 +22,20 @@ public record MembershipSettings(
         int expected,
         Optional<Integer> wantedNodeId,
         Optional<Belonging> belonging,
-        Optional<Belonging> formerly) {
+        Optional<Belonging> formerly,
+        boolean listens) {
     public MembershipSettings {
         join = List.copyOf(join);
     }
 
-    /** The settings of a node that has not lost its journal. */
+    /** The settings of a node that has not lost its journal, and listens for no cluster. */
     public MembershipSettings(
             Path folder,
             List<NodeAddress> join,
             int expected,
             Optional<Integer> wantedNodeId,
             Optional<Belonging> belonging) {
-        this(folder, join, expected, wantedNodeId, belonging, Optional.empty());
+        this(folder, join, expected, wantedNodeId, belonging, Optional.empty(), false);
     }
 
     /** The cluster and the number that a node's folders belong to. */

@@ -26,11 +26,18 @@ final class NotYetMember extends MembershipBehavior {
     private static final long FRESH_MS = 2_000;
     private static final int HEARD_MAX = 1_000;
 
+    /** Long enough for each running member to greet the addresses of its absent nodes. */
+    private static final long LISTEN_MS = ActiveMember.LOOK_FOR_STRANGERS.toMillis() + 2_000;
+
     private final Map<NodeAddress, HeardStatus> heard = new HashMap<>();
     private boolean writing;
 
+    /** The node begins no cluster before this time. It never does once it has been refused. */
+    private long listensUntilMs;
+
     NotYetMember(MembershipCore core, Checks checks) {
         super(core, checks);
+        listensUntilMs = core.nowMs() + (core.settings().listens() ? LISTEN_MS : 0);
     }
 
     private record HeardStatus(NodeStatus status, long atMs) {}
@@ -60,10 +67,22 @@ final class NotYetMember extends MembershipBehavior {
 
     @Override
     Behavior<Command> onStatus(NodeStatus from) {
+        if (core.nowMs() < listensUntilMs && from.standing() == Standing.UP && isStranger(from)) {
+            refuseSecondCluster(from);
+        }
         if (heard.size() < HEARD_MAX && !from.address().equals(core.self().address()) && !isStranger(from)) {
             heard.put(from.address(), new HeardStatus(from, core.nowMs()));
         }
         return decide();
+    }
+
+    /** The clients of that cluster would find this node, and take a second cluster's acknowledgements for their own (safety rule S1). */
+    private void refuseSecondCluster(NodeStatus member) {
+        listensUntilMs = Long.MAX_VALUE;
+        core.outcome()
+                .refuse("the data folder is empty, but cluster " + member.clusterId().orElseThrow()
+                        + " has had a node at this address: mount that node's volume, or replace it with --join "
+                        + member.address() + ", or begin a separate cluster with --bootstrap-expect 1");
     }
 
     /** Members greet the addresses of their dead nodes. A new node there must not take that for the cluster it is to join (M9). */
@@ -86,6 +105,10 @@ final class NotYetMember extends MembershipBehavior {
         Optional<MembershipSettings.Belonging> formerly = core.settings().formerly();
         if (formerly.isPresent()) {
             return rejoin(formerly.get().clusterId());
+        }
+        if (now < listensUntilMs) {
+            core.waitsFor("listening for a cluster that has had a node at this address; --bootstrap-expect 1 skips that");
+            return this;
         }
         List<BootstrapView> views =
                 heard.values().stream().map(one -> one.status().view()).toList();

@@ -179,6 +179,36 @@ class StrangersTest {
     }
 
     @Test
+    void aNewNodeBeginsNoSecondClusterAtTheAddressOfAnAbsentNode() throws IOException {
+        NodeAddress address = freeAddress();
+        ActorSystem<Void> member = stranger(address);
+        Membership newNode = Membership.start(system(0, root), listening());
+        MembershipProtocol.Hello hello =
+                new MembershipProtocol.Hello(upWithoutAnybodyElse(address, Optional.of("other")));
+
+        Awaitility.await().atMost(PATIENCE).until(() -> {
+            new Wire(member.classicSystem()).send(newNode.address(), hello);
+            return newNode.admitted().toCompletableFuture().isDone();
+        });
+
+        assertThat(newNode.admitted())
+                .failsWithin(PATIENCE)
+                .withThrowableThat()
+                .withMessageContaining("cluster other has had a node at this address");
+    }
+
+    @Test
+    void aNewNodeThatHearsNoClusterBeginsOne() {
+        assertThat(get(Membership.start(system(0, root), listening()).admitted())
+                        .nodeId())
+                .isEqualTo(1);
+    }
+
+    private MembershipSettings listening() {
+        return new MembershipSettings(root, List.of(), 1, Optional.of(1), Optional.empty(), Optional.empty(), true);
+    }
+
+    @Test
     void aNodeDoesNotJoinThroughAMemberThatHasOnlyGreetedIt() throws IOException {
         NodeAddress address = freeAddress();
         Wire member = new Wire(stranger(address).classicSystem());

@@ -184,6 +184,9 @@ class StoredLeasesTest {
         assertThat(new String(letter.headers().lastHeader("__dlq.errors.reason").value(), StandardCharsets.UTF_8))
                 .isEqualTo("no such usér");
         assertThat(queue.describe(3).path("oldest_age_ms").asLong()).isPositive();
+        assertThat(queue.describe(3).path("own_dead_letter_topic").isNull())
+                .as("the group names a topic, so the nodes have none for it")
+                .isTrue();
 
         queue.produce("unread");
         admin.deleteRecords(Map.of(new TopicPartition(queue.name, 0), RecordsToDelete.beforeOffset(7)))

@@ -84,11 +84,16 @@ final class AddressActs {
         Restarts restarts = new Restarts(scene.cluster());
         scene.kill(dead);
         String address = scene.cluster().akka(dead);
-        scene.note("start another cluster at " + address);
-        try (OttlaProcess stranger = OttlaProcess.start(NodeSettings.named("stranger")
+        NodeSettings empty = NodeSettings.named("stranger")
                 .with(Security.betweenNodes(scene.node(dead).settings()))
-                .at(scene.cluster().site(dead).besidePlace())
-                .inCluster(List.of("--akka", address)))) {
+                .at(scene.cluster().site(dead).besidePlace());
+        if (!address.startsWith("127.")) {
+            scene.goOnWithout(dead);
+            assertBeginsNoCluster(scene, empty.inCluster(List.of("--akka", address)));
+        }
+        scene.note("start another cluster at " + address);
+        try (OttlaProcess stranger =
+                OttlaProcess.start(empty.inCluster(List.of("--akka", address, "--bootstrap-expect", "1")))) {
             await("the stranger warns of the messages that it drops")
                     .until(() -> stranger.log().contains(DROPS));
             scene.goOnWithout(dead);
@@ -125,5 +130,15 @@ final class AddressActs {
             assertThat(scene.cluster().seenBy(node).topics()).noneMatch(topic -> topic.startsWith(THEIRS));
         }
         scene.deleteTopic(ours);
+    }
+
+    /** So starts the first node of a grown cluster whose volume is not mounted. */
+    private static void assertBeginsNoCluster(Scene scene, NodeSettings empty) {
+        scene.note("start a node with empty folders and without --join");
+        try (OttlaProcess node = OttlaProcess.launch(empty)) {
+            await("the node refuses to start").until(() -> !node.isAlive());
+            assertThat(node.log()).contains("has had a node at this address");
+            node.closeAndForget();
+        }
     }
 }

@@ -84,7 +84,8 @@ public record FoundFolders(
                         : options.join().expected(options.reachedAt()),
                 settings.nodeId(),
                 owner.filter(unused -> !journalIsLost),
-                owner.filter(unused -> journalIsLost));
+                owner.filter(unused -> journalIsLost),
+                owner.isEmpty() && options.mayHaveBeenInACluster());
     }
 
     /**

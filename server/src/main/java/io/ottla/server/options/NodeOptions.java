@@ -105,4 +105,9 @@ public record NodeOptions(
                 .map(host -> new HostAndPort(host, akka.port()))
                 .orElse(akka);
     }
+
+    /** Whether these options name no cluster, although other machines may have joined a node that ran with them. */
+    public boolean mayHaveBeenInACluster() {
+        return join.join().isEmpty() && join.bootstrapExpect().isEmpty() && akka.port() != 0 && !akka.isLoopback();
+    }
 }

@@ -1,5 +1,6 @@
 package io.ottla.http.rest.v3;
 
+import org.jspecify.annotations.Nullable;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -57,7 +58,7 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
         ObjectNode queue = Json.object().put("kind", "KafkaQueue");
         queue.putObject("metadata").put("self", links.url("share-groups", group, "topics", topic));
         queue.put("share_group_id", group).put("topic_name", topic);
-        queue.put("own_dead_letter_topic", new LetterTopic(group, topic).name());
+        queue.put("own_dead_letter_topic", existing(new LetterTopic(group, topic).name()));
         put(
                 queue,
                 QueueCounts.sum(partitions.stream()
@@ -71,6 +72,14 @@ record QueueDescription(ClusterAccess cluster, CallPool pool) {
             put(row, Objects.requireNonNullElse(one.counts(), QueueCounts.sum(List.of())));
         }
         return Json.response(200, queue);
+    }
+
+    /** Null before the first letter, and for a group whose failed jobs go elsewhere or are dropped. */
+    private @Nullable String existing(String topic) {
+        return cluster.ask(admin -> admin.describeTopics(List.of(topic)).allTopicNames())
+                .handle((found, failure) -> failure == null ? topic : null)
+                .toCompletableFuture()
+                .join();
     }
 
     private List<QueueCounts.Partition> read(Call call, String group) {
