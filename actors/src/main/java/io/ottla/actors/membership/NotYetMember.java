@@ -80,7 +80,8 @@ final class NotYetMember extends MembershipBehavior {
     private void refuseSecondCluster(NodeStatus member) {
         listensUntilMs = Long.MAX_VALUE;
         core.outcome()
-                .refuse("the data folder is empty, but cluster " + member.clusterId().orElseThrow()
+                .refuse("the data folder is empty, but cluster "
+                        + member.clusterId().orElseThrow()
                         + " has had a node at this address: mount that node's volume, or replace it with --join "
                         + member.address() + ", or begin a separate cluster with --bootstrap-expect 1");
     }
@@ -107,7 +108,8 @@ final class NotYetMember extends MembershipBehavior {
             return rejoin(formerly.get().clusterId());
         }
         if (now < listensUntilMs) {
-            core.waitsFor("listening for a cluster that has had a node at this address; --bootstrap-expect 1 skips that");
+            core.waitsFor(
+                    "listening for a cluster that has had a node at this address; --bootstrap-expect 1 skips that");
             return this;
         }
         List<BootstrapView> views =

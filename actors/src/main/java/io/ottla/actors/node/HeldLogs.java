@@ -1,8 +1,8 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.node.forced.UnforcedTopicsFile;
 import io.ottla.actors.journal.DurableFile;
 import io.ottla.actors.journal.QuorumFolder;
+import io.ottla.actors.node.forced.UnforcedTopicsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

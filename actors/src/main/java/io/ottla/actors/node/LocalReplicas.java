@@ -1,6 +1,5 @@
 package io.ottla.actors.node;
 
-import io.ottla.actors.node.forced.UnforcedTopics;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -15,6 +14,7 @@ import io.ottla.actors.metadata.MetadataUpdate;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.TierPointer;
+import io.ottla.actors.node.forced.UnforcedTopics;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionActor;
 import io.ottla.actors.partition.PartitionHandle;

@@ -1,10 +1,10 @@
 package io.ottla.actors.partition;
 
-import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.readers.DataWaiter;
 import io.ottla.actors.partition.state.FollowerFetch;
+import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.actors.partition.state.IsrChange;
 import io.ottla.actors.partition.state.TransactionCheck;
 import io.ottla.actors.partition.state.mirror.SourceAnswer;

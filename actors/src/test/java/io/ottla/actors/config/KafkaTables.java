@@ -1,11 +1,11 @@
 package io.ottla.actors.config;
 
-import java.util.Map;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /** What Apache Kafka 4.4.0 itself says, recorded from its jars and from a running broker. */
 public final class KafkaTables {

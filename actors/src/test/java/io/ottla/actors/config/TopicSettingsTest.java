@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicSettingsTest {
-    private static final LogConfig SAFE = LogConfig.DEFAULT.toBuilder().flushMessages(1).retainsByArrival(true).build();
+    private static final LogConfig SAFE = LogConfig.DEFAULT.toBuilder()
+            .flushMessages(1)
+            .retainsByArrival(true)
+            .build();
 
     @Test
     void hasKafkasDefaultsExceptForFsyncAndArrival() {

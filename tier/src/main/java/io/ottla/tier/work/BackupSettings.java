@@ -1,15 +1,15 @@
 package io.ottla.tier.work;
 
-import io.ottla.actors.metadata.ConfigResource;
-import io.ottla.limits.LetterTopic;
-import java.util.ArrayList;
-import java.util.List;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TopicBackup;
+import io.ottla.limits.LetterTopic;
 import io.ottla.tier.format.BackupKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;

@@ -34,7 +34,8 @@ class BackupSettingsTest {
 
         assertThat(image.topics().all())
                 .hasSize(2)
-                .allSatisfy(topic -> assertThat(SETTINGS.treatment(image, topic)).isEqualTo(treatment));
+                .allSatisfy(
+                        topic -> assertThat(SETTINGS.treatment(image, topic)).isEqualTo(treatment));
     }
 
     private static MetadataImage with(MetadataImage image, LetterTopic letters) {

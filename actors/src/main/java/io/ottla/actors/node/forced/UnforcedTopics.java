@@ -1,8 +1,8 @@
 package io.ottla.actors.node.forced;
 
-import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
+import io.ottla.actors.partition.state.ForceCheck;
 import io.ottla.storage.config.LogConfig;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,11 @@
 package io.ottla.actors.config.catalogue;
 
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.ottla.actors.config.KafkaTables;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
@@ -186,7 +185,9 @@ class CatalogueTest {
         Setting setting = catalogue.get(row[0]);
         assertThat(setting.type()).as(row[0]).hasToString(row[1]);
         if (!WITH_OWN_DEFAULT.contains(row[0])) {
-            assertThat(setting.defaultText().orElse("null")).as(row[0]).isEqualTo(KafkaTables.SAFER_DEFAULTS.getOrDefault(row[0], row[2]));
+            assertThat(setting.defaultText().orElse("null"))
+                    .as(row[0])
+                    .isEqualTo(KafkaTables.SAFER_DEFAULTS.getOrDefault(row[0], row[2]));
         }
         assertThat(setting.importance()).as(row[0]).hasToString(row[3]);
         assertThat(setting.internal()).as(row[0]).isEqualTo(Boolean.parseBoolean(row[4]));

@@ -1,6 +1,5 @@
 package io.ottla.http.rest.v3;
 
-import org.jspecify.annotations.Nullable;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RetriableException;
+import org.jspecify.annotations.Nullable;
 
 /** Tells how many jobs of a queue wait, are held or delayed, and have been dropped. */
 record QueueDescription(ClusterAccess cluster, CallPool pool) {
