@@ -8,10 +8,10 @@ import io.ottla.multinode.harness.NodeExtension;
 import io.ottla.multinode.harness.OttlaProcess;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -42,28 +42,26 @@ class TornTailIT {
     @Test
     void cutsABatchThatIsNotWhole() throws IOException {
         Path log = killWithRecords("torn", 10);
-        long good = Files.size(log);
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            channel.truncate(good - 3);
-        }
+        byte[] batch = batchAt(log, 10);
+        Files.write(log, Arrays.copyOf(batch, batch.length - 3), StandardOpenOption.APPEND);
 
         NODE.process().restart();
 
-        assertThat(JavaClients.readAll(NODE.bootstrap(), "torn")).hasSize(9);
-        continuesAt("torn", 9);
+        assertThat(JavaClients.readAll(NODE.bootstrap(), "torn")).hasSize(10);
+        continuesAt("torn", 10);
     }
 
     @Test
     void cutsABatchWhoseChecksumIsWrong() throws IOException {
         Path log = killWithRecords("flipped", 10);
-        try (FileChannel channel = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(new byte[] {'?'}), channel.size() - 2);
-        }
+        byte[] batch = batchAt(log, 10);
+        batch[batch.length - 2] = '?';
+        Files.write(log, batch, StandardOpenOption.APPEND);
 
         NODE.process().restart();
 
-        assertThat(JavaClients.readAll(NODE.bootstrap(), "flipped")).hasSize(9);
-        continuesAt("flipped", 9);
+        assertThat(JavaClients.readAll(NODE.bootstrap(), "flipped")).hasSize(10);
+        continuesAt("flipped", 10);
     }
 
     @Test
@@ -90,6 +88,12 @@ class TornTailIT {
         List<Path> logs = Folders.find(NODE.process().data(), topic + "-0", ".log");
         assertThat(logs).hasSize(1);
         return logs.get(0);
+    }
+
+    /** The log's first batch with another offset: a write that the node had not yet acknowledged. */
+    private static byte[] batchAt(Path log, long offset) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log)).putLong(0, offset);
+        return Arrays.copyOf(bytes.array(), Long.BYTES + Integer.BYTES + bytes.getInt(Long.BYTES));
     }
 
     private static void continuesAt(String topic, long offset) {
