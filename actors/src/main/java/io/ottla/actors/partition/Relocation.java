@@ -112,7 +112,7 @@ final class Relocation {
             replica.host()
                     .runInBackground(from.threads().disk(), 0, from.directory().deleteLog(old));
             // If the new directory were absent after a power failure, the old folder would pass for the log.
-            from.directory().forceDeletions();
+            from.directory().deletedFolders().force();
             return Optional.empty();
         } catch (StorageException failure) {
             return Optional.of(failure);

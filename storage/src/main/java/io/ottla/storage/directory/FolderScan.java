@@ -113,9 +113,9 @@ final class FolderScan {
 
     private void deleteOrLeave(Path folder) {
         try {
-            directory.deleteFolder(folder);
+            directory.deletedFolders().deleteNow(folder);
         } catch (IOException failure) {
-            leftOver.add(directory.deletionOf(folder));
+            leftOver.add(directory.deletedFolders().deletionOf(folder));
         }
     }
 

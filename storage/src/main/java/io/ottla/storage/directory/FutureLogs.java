@@ -123,8 +123,9 @@ public final class FutureLogs {
             mark(future.folder(), number, from);
             directory.forgetForGood(log.partition());
             context.checkpoints().raiseLogStart(log.partition(), log.view().localStartOffset());
-            folder = directory.newFolder(
-                    log.partition(), log.topicId(), free -> context.disk().rename(future.folder(), free));
+            folder = directory
+                    .newFolders()
+                    .make(log.partition(), log.topicId(), free -> context.disk().rename(future.folder(), free));
             context.disk().syncDirectory(context.root());
         } catch (IOException failure) {
             throw new StorageException(future.folder() + ": a copied partition cannot be put in place", failure);
@@ -199,7 +200,7 @@ public final class FutureLogs {
             found.add(new FoundFuture(topicId.get(), partition, folder));
         } else {
             LOG.warn("{}: a move between log directories had only just begun, and is dropped; begin it again", folder);
-            directory.deleteFolder(folder);
+            directory.deletedFolders().deleteNow(folder);
         }
     }
 
@@ -209,7 +210,7 @@ public final class FutureLogs {
     }
 
     private Deletion deletion(Path folder) {
-        return directory.deletionOf(doomed(folder));
+        return directory.deletedFolders().deletionOf(doomed(folder));
     }
 
     /** Renames the folder to {@code *-delete}, so that no start resumes it. Returns the old path if the rename fails. */

@@ -12,7 +12,6 @@ import io.ottla.storage.SegmentFiles;
 import io.ottla.storage.WriteAheadLog;
 import io.ottla.storage.config.LogConfig;
 import io.ottla.storage.disk.AtomicFile;
-import io.ottla.storage.disk.DirectoryEntry;
 import io.ottla.storage.disk.Disk;
 import io.ottla.storage.disk.DiskErrors;
 import io.ottla.storage.disk.DiskReserve;
@@ -22,7 +21,6 @@ import io.ottla.storage.disk.LogDirLockedException;
 import io.ottla.storage.disk.StorageException;
 import io.ottla.storage.disk.WatchedDisk;
 import java.io.IOException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -73,12 +70,10 @@ public final class LogDirectory implements AutoCloseable {
     private final Set<TopicPartition> unchecked = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> shortened = ConcurrentHashMap.newKeySet();
     private final Set<TopicPartition> neverFlushed;
-    private final Set<TopicPartition> denied;
     private final List<Deletion> leftOver;
     private final Object checking = new Object();
-    private final Object naming = new Object();
-    private final AtomicLong renames = new AtomicLong();
-    private final AtomicLong forcedRenames = new AtomicLong();
+    private final NewFolders newFolders;
+    private final DeletedFolders deletedFolders;
     private volatile boolean othersMissing;
     private volatile boolean hadRoomForCheckpoints = true;
 
@@ -89,6 +84,7 @@ public final class LogDirectory implements AutoCloseable {
         this.lock = lock;
         this.cleanBefore = CleanShutdownFile.take(context.disk(), path);
         this.checkpoints = context.checkpoints();
+        this.deletedFolders = new DeletedFolders(context.disk(), path);
         this.futures = new FutureLogs(this, context);
         this.strays = new StrayLogs(this, context);
         FolderScan scan = new FolderScan(this, context, cleanBefore);
@@ -100,7 +96,8 @@ public final class LogDirectory implements AutoCloseable {
         }
         this.neverFlushed = scan.neverFlushed();
         this.leftOver = scan.leftOver();
-        this.denied = scan.denied();
+        Set<TopicPartition> denied = scan.denied();
+        this.newFolders = new NewFolders(context.disk(), path, strays, denied);
         checkpoints.forgetUnless(partition -> found.containsKey(partition) || denied.contains(partition));
         if (!cleanBefore) {
             unchecked.addAll(found.keySet());
@@ -442,7 +439,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private Path create(TopicPartition partition, Uuid topicId, long nowMs) {
         try {
-            Path folder = newFolder(partition, topicId, free -> {
+            Path folder = newFolders.make(partition, topicId, free -> {
                 forgetForGood(partition);
                 context.disk().createDirectories(free);
             });
@@ -458,104 +455,24 @@ public final class LogDirectory implements AutoCloseable {
         }
     }
 
-    /** Puts a folder at a path. */
-    interface FolderMaker {
-        void make(Path folder) throws IOException;
-    }
-
-    /** Gives a partition a folder that no other topic has. A volume that ignores case takes {@code Orders-0} for {@code orders-0}. */
-    Path newFolder(TopicPartition partition, Uuid topicId, FolderMaker maker) throws IOException {
-        synchronized (naming) {
-            Path folder = path.resolve(PartitionFolder.name(partition));
-            for (int taken = 1; context.disk().exists(folder) && !isSpelledSo(folder); taken++) {
-                folder = path.resolve(PartitionFolder.name(partition, taken));
-            }
-            Path free = folder;
-            if (context.disk().exists(free)) {
-                clear(free, partition, topicId);
-            }
-            DiskWatch.whileClientsWait(() -> maker.make(free));
-            return free;
-        }
-    }
-
-    private boolean isSpelledSo(Path folder) throws IOException {
-        return context.disk().names(path).contains(String.valueOf(folder.getFileName()));
-    }
-
-    /** The folder is left from a failed creation, or was put here while the node ran. That of another topic is set aside. */
-    private void clear(Path folder, TopicPartition partition, Uuid topicId) throws IOException {
-        if (denied.contains(partition)) {
-            // Its topic id is unknown, so it may hold the records of an earlier topic of this name.
-            throw new StorageException(
-                    folder + ": permission denied; make the node's user its owner, and restart the node");
-        }
-        if (!PartitionMetadataFile.read(context.disk(), folder).orElse(topicId).equals(topicId)) {
-            strays.keep(partition, folder);
-        }
-    }
-
     /** Call before a partition gets a new folder here. No power failure then brings back an earlier one, or its checkpoints. */
     void forgetForGood(TopicPartition partition) throws IOException {
-        forceDeletions();
+        deletedFolders.force();
         checkpoints.forgetForGood(partition);
     }
 
     private Deletion delete(TopicPartition partition, Path folder) {
         forget(partition);
-        Path doomed = path.resolve(PartitionFolder.deletedName(partition));
-        try {
-            context.disk().rename(folder, doomed);
-        } catch (IOException failure) {
-            throw new StorageException(folder + ": the partition cannot be deleted", failure);
-        }
-        long number = renames.incrementAndGet();
-        return new Deletion(doomed.toString(), 0, () -> {
-            forceRenames(number);
-            deletionOf(doomed).run();
-        });
+        return deletedFolders.rename(partition, folder);
     }
 
-    /** Returns once no power failure can bring back a folder that was deleted so far. */
-    public void forceDeletions() {
-        forceRenames(renames.get());
+    /** The folders of deleted logs. */
+    public DeletedFolders deletedFolders() {
+        return deletedFolders;
     }
 
-    /** Makes the renames of deleted folders durable, up to this one. The partitions of a deleted topic share the fsync. */
-    private void forceRenames(long number) {
-        synchronized (forcedRenames) {
-            if (forcedRenames.get() < number) {
-                long covered = renames.get();
-                try {
-                    context.disk().syncDirectory(path);
-                } catch (IOException failure) {
-                    throw new StorageException(path + ": a partition cannot be deleted", failure);
-                }
-                forcedRenames.set(covered);
-            }
-        }
-    }
-
-    Deletion deletionOf(Path doomed) {
-        return new Deletion(doomed.toString(), 0, () -> {
-            try {
-                deleteFolder(doomed);
-            } catch (IOException failure) {
-                throw new StorageException(doomed + ": cannot be deleted", failure);
-            }
-        });
-    }
-
-    /** Deletes subfolders too, but not what a symbolic link among the entries points to. */
-    void deleteFolder(Path folder) throws IOException {
-        for (DirectoryEntry entry : context.disk().list(folder)) {
-            try {
-                context.disk().delete(folder.resolve(entry.name()));
-            } catch (DirectoryNotEmptyException subfolder) {
-                deleteFolder(folder.resolve(entry.name()));
-            }
-        }
-        context.disk().delete(folder);
+    NewFolders newFolders() {
+        return newFolders;
     }
 
     static Optional<Exception> unlock(@Nullable AutoCloseable lock) {

@@ -121,7 +121,7 @@ public final class StrayLogs {
                 Optional<Instant> since = PartitionFolder.straySince(entry.name());
                 if (entry.directory() && since.isPresent() && since.get().toEpochMilli() < beforeMs) {
                     LOG.warn("{}: deleted the log, unclaimed since {}", entry.name(), since.get());
-                    directory.deleteFolder(context.root().resolve(entry.name()));
+                    directory.deletedFolders().deleteNow(context.root().resolve(entry.name()));
                 }
             }
         } catch (IOException failure) {
@@ -133,7 +133,7 @@ public final class StrayLogs {
         try {
             // A folder without records is deleted. Records that were never flushed were never promised to be durable.
             if (isEmpty(folder)) {
-                directory.deleteFolder(folder);
+                directory.deletedFolders().deleteNow(folder);
                 return;
             }
             LOG.warn(

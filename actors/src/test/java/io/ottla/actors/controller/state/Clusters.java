@@ -105,14 +105,27 @@ final class Clusters {
             Optional<List<LogsOfTopic>> logs,
             Optional<Controller.LogChanges> changes) {
         RegisterBroker plain = registration(id, UUID.randomUUID(), -1);
-        RegisterBroker wanted = new RegisterBroker(
-                id,
+        RegisterBroker wanted =
+                withLogs(plain, plain.quorumDirectoryId(), directories, cleanShutdownEpoch, logs, changes);
+        return MetadataReplay.replay(image, new BrokerDecisions(PartitionRules.DEFAULT).register(image, wanted));
+    }
+
+    /** A registration of the newest version that says what the process has found on its disks. */
+    static RegisterBroker withLogs(
+            RegisterBroker plain,
+            UUID quorumDirectoryId,
+            List<Uuid> directories,
+            long cleanShutdownEpoch,
+            Optional<List<LogsOfTopic>> logs,
+            Optional<Controller.LogChanges> changes) {
+        return new RegisterBroker(
+                plain.id(),
                 plain.incarnation(),
                 plain.host(),
                 plain.port(),
                 plain.rack(),
                 plain.control(),
-                plain.quorumDirectoryId(),
+                quorumDirectoryId,
                 directories,
                 cleanShutdownEpoch,
                 0,
@@ -124,7 +137,6 @@ final class Clusters {
                 Optional.empty(),
                 Optional.empty(),
                 TestRefs.nobody());
-        return MetadataReplay.replay(image, new BrokerDecisions(PartitionRules.DEFAULT).register(image, wanted));
     }
 
     /** The image after an operator accepted that partition 0 of a topic loses records. */

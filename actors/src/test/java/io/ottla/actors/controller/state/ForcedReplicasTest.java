@@ -145,25 +145,13 @@ class ForcedReplicasTest extends CrashedReplicas {
     private void returns(int id, ForcedLogs forced) {
         RegisterBroker plain = Clusters.registration(id, UUID.randomUUID(), -1);
         fence(id);
-        decide(new RegisterBroker(
-                id,
-                plain.incarnation(),
-                plain.host(),
-                plain.port(),
-                plain.rack(),
-                plain.control(),
+        decide(Clusters.withLogs(
+                plain,
                 image.node(id).orElseThrow().quorumDirectoryId(),
                 plain.logDirs(),
                 -1,
-                0,
-                plain.level(),
                 Optional.empty(),
-                Optional.of(new Controller.LogChanges(List.of(), List.of(), 0, Optional.of(forced))),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                TestRefs.nobody()));
+                Optional.of(new Controller.LogChanges(List.of(), List.of(), 0, Optional.of(forced)))));
         decide(new Controller.BrokerReady(id, incarnation(id)));
     }
 }
