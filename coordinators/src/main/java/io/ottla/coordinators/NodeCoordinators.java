@@ -9,6 +9,7 @@ import io.ottla.coordinators.delivery.ShareDelivery;
 import io.ottla.coordinators.group.GroupCoordinators;
 import io.ottla.coordinators.group.LogStarts;
 import io.ottla.coordinators.group.StateJobRunner;
+import io.ottla.coordinators.share.QueueRetention;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.ShareStateTopic;
 import io.ottla.coordinators.transaction.RemoteTransactions;
@@ -35,6 +36,9 @@ public record NodeCoordinators(GroupCoordinators groups, TransactionCoordinators
         StateJobRunner jobs = new StateJobRunner(shares.states());
         Warnings.of(node.system()).add(shares);
         Warnings.of(node.system()).add(jobs);
+        QueueRetention retention = new QueueRetention(context, shares.states());
+        context.partitions().setUnfinishedJobs(retention);
+        Warnings.of(node.system()).add(retention);
         GroupCoordinators groups = new GroupCoordinators(
                 node.system(),
                 node.nodeId(),

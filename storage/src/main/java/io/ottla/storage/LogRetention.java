@@ -19,8 +19,8 @@ final class LogRetention {
     }
 
     /** Removes the expired segments from the log. Returns the deletion of their files, or an empty list. */
-    List<Deletion> deleteExpired(long nowMs) throws IOException {
-        int count = Retention.expired(candidates(), log.config, log.startOffset, log.highWatermark, nowMs);
+    List<Deletion> deleteExpired(long nowMs, long keptFrom) throws IOException {
+        int count = expired(nowMs, keptFrom);
         if (count == log.segments.size() && !tryRoll(nowMs)) {
             // Deleting the sealed segments makes room to roll the active one next time.
             count--;
@@ -35,6 +35,11 @@ final class LogRetention {
                     log.config.retentionBytes());
         }
         return removeFirst(count, log.config.fileDeleteDelayMs());
+    }
+
+    /** How many segments have expired, if none from this offset on does by its age. */
+    int expired(long nowMs, long keptFrom) throws IOException {
+        return Retention.expired(candidates(), log.config, log.startOffset, log.highWatermark, keptFrom, nowMs);
     }
 
     /** Removes the sealed segments that lie wholly below the offset and in tiered storage (safety rule T5), without a delete delay. */

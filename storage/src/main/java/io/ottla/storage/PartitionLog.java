@@ -265,16 +265,31 @@ public final class PartitionLog implements AutoCloseable {
      * active segment is rolled first if it has expired too, or if its records are due for compaction.
      */
     public List<Deletion> deleteExpired(long nowMs) {
+        return deleteExpired(nowMs, Long.MAX_VALUE).deletions();
+    }
+
+    /**
+     * What a retention check has done.
+     *
+     * @param keepsExpired whether a segment stays although it is too old
+     */
+    public record Expired(List<Deletion> deletions, boolean keepsExpired) {}
+
+    /** The same, but no record from {@code keptFrom} on expires by its age. */
+    public Expired deleteExpired(long nowMs, long keptFrom) {
         requireOpen();
         if (log.config.hasCompactionDeadline()) {
             rollIfDue(nowMs);
         }
         try {
             log.sealed.note(log.segments);
-            return new LogRetention(log, writer).deleteExpired(nowMs);
+            LogRetention retention = new LogRetention(log, writer);
+            boolean keepsExpired = keptFrom < log.endOffset
+                    && retention.expired(nowMs, Long.MAX_VALUE) > retention.expired(nowMs, keptFrom);
+            return new Expired(retention.deleteExpired(nowMs, keptFrom), keepsExpired);
         } catch (IOException failure) {
             log.failUnlessOutOfSpace("deleting expired segments", failure);
-            return List.of();
+            return new Expired(List.of(), false);
         }
     }
 

@@ -20,8 +20,18 @@ final class Retention {
         long newestMs() throws IOException;
     }
 
-    /** How many segments, from the oldest on, are beyond retention; none that holds an offset at or above the high watermark. */
-    static int expired(List<Candidate> segments, LogConfig config, long logStartOffset, long highWatermark, long nowMs)
+    /**
+     * How many segments, from the oldest on, are beyond retention; none that holds an offset at or above the high watermark.
+     *
+     * @param keptFrom no record from this offset on expires by its age
+     */
+    static int expired(
+            List<Candidate> segments,
+            LogConfig config,
+            long logStartOffset,
+            long highWatermark,
+            long keptFrom,
+            long nowMs)
             throws IOException {
         long surplusBytes = segments.stream().mapToLong(Candidate::bytes).sum() - config.retentionBytes();
         // The leader of a tiered log applies the limits to the store and the disk together, and moves the log start.
@@ -30,9 +40,10 @@ final class Retention {
         for (Candidate segment : segments) {
             boolean beforeStart = segment.nextOffset() <= logStartOffset;
             boolean tooMuch = limited && config.retentionBytes() >= 0 && surplusBytes - segment.bytes() >= 0;
+            boolean ages = limited && segment.nextOffset() <= keptFrom;
             if (segment.nextOffset() > highWatermark
                     || segment.bytes() == 0
-                    || !(beforeStart || tooMuch || (limited && isTooOld(segment, config, nowMs)))) {
+                    || !(beforeStart || tooMuch || (ages && isTooOld(segment, config, nowMs)))) {
                 break;
             }
             surplusBytes -= segment.bytes();

@@ -61,6 +61,7 @@ class RetentionTest {
     }
 
     private static int expired(LogConfig config, long logStart, long highWatermark) {
-        return assertDoesNotThrow(() -> Retention.expired(SEGMENTS, config, logStart, highWatermark, NOW));
+        return assertDoesNotThrow(
+                () -> Retention.expired(SEGMENTS, config, logStart, highWatermark, Long.MAX_VALUE, NOW));
     }
 }

@@ -81,7 +81,7 @@ final class NodeHost implements WorkerHost {
             Path directory = handle.directory();
             return view == null || directory == null
                     ? Optional.empty()
-                    : Optional.of(new WorkerHost.Replica(view, directory));
+                    : Optional.of(new WorkerHost.Replica(view, directory, handle.keptFrom()));
         });
     }
 

@@ -14,7 +14,7 @@ public final class Authorizers {
     /** The authorizer that enforces the ACLs in this metadata, if the settings switch them on. */
     public static Authorizer of(BrokerSettings settings, MetadataCache metadata) {
         boolean certificates = settings.findString("ottla.cluster.certificates").isPresent();
-        boolean acls = !settings.findString("authorizer.class.name").orElse("").isBlank();
+        boolean acls = enforcesAcls(settings);
         if (!acls && !certificates) {
             return Authorizer.ALLOW_ALL;
         }
@@ -29,6 +29,11 @@ public final class Authorizers {
                         metadata::image),
                 settings.given().getOrDefault("ottla.connect.group.id", ""),
                 !settings.given().getOrDefault("ottla.connect.config", "").isBlank());
+    }
+
+    /** Whether the settings switch ACLs on. */
+    public static boolean enforcesAcls(BrokerSettings settings) {
+        return !settings.findString("authorizer.class.name").orElse("").isBlank();
     }
 
     /** Whether tokens give their users groups. */

@@ -103,6 +103,12 @@ public final class TopicSettings {
         return Map.copyOf(all);
     }
 
+    /** Whether somebody has said how long a topic's records stay, for the topic or for the node. */
+    public static boolean isRetentionSet(Map<String, String> overrides, BrokerSettings broker) {
+        return overrides.containsKey("retention.ms")
+                || BrokerSynonyms.of("log.retention.ms").stream().anyMatch(broker::isSet);
+    }
+
     /** Whether a replica that misses records may become leader when no other is left. */
     public static boolean uncleanLeaderElection(Map<String, String> overrides, BrokerSettings broker) {
         return values(overrides, broker).getBoolean("unclean.leader.election.enable");

@@ -28,6 +28,7 @@ public final class ReplicaWork {
     private final AtomicLong suspect = new AtomicLong(-1);
 
     private volatile boolean unfillable;
+    private volatile boolean keepsExpired;
     private volatile long awaitsProofBelow = NO_PROOF;
     private volatile boolean hasProofFailed;
     private volatile int wholeSource = NO_SOURCE;
@@ -50,6 +51,15 @@ public final class ReplicaWork {
 
     public void unfillable(boolean isUnfillable) {
         unfillable = isUnfillable;
+    }
+
+    /** Whether the last retention check has kept a segment for the unfinished jobs of a queue. */
+    public boolean keepsExpired() {
+        return keepsExpired;
+    }
+
+    public void keepsExpired(boolean keeps) {
+        keepsExpired = keeps;
     }
 
     /** An outdated log is to be copied again, once its leader has served the records below this offset; else {@link #NO_PROOF}. */

@@ -4,6 +4,8 @@ import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.partition.Partition;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.limits.HeapAccount;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
@@ -67,7 +69,11 @@ final class MaintenanceSchedule {
         }
         if (now >= retentionDueMs) {
             retentionDueMs = after(now, settings.getLong("log.retention.check.interval.ms"));
-            replicas.all().forEach(replica -> maintain(replica, time));
+            List<PartitionHandle> due = List.copyOf(replicas.all());
+            CompletionStage<?> unused = parts.partitions()
+                    .unfinishedJobs()
+                    .refresh()
+                    .thenRun(() -> due.forEach(replica -> maintain(replica, time)));
             parts.disks().retryDeletions();
             long keepMs = settings.getLong("ottla.unclaimed.logs.retention.ms");
             if (keepMs >= 0) {

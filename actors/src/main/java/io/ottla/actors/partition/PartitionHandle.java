@@ -39,6 +39,7 @@ public final class PartitionHandle {
     private final DataWaiters waiters = new DataWaiters(this::view);
     private final ReplicaWork work = new ReplicaWork();
     private volatile RefusedBatches refusedBatches = new RefusedBatches();
+    private volatile UnfinishedJobs unfinishedJobs = UnfinishedJobs.NONE;
     private final ReadAheads readAheads = new ReadAheads(Uptime::ms);
     private volatile @Nullable Consumer<Partition.Command> mailbox;
     private volatile @Nullable PartitionView view;
@@ -382,9 +383,15 @@ public final class PartitionHandle {
         replicationBytesIn = nodeTotal;
     }
 
-    void share(FullDisks disksOfNode, RefusedBatches refusedByNode) {
+    void share(FullDisks disksOfNode, RefusedBatches refusedByNode, UnfinishedJobs jobsOfCluster) {
         fullDisks = disksOfNode;
         refusedBatches = refusedByNode;
+        unfinishedJobs = jobsOfCluster;
+    }
+
+    /** The offset from which no record expires by its age, because a queue has not finished it. */
+    public long keptFrom() {
+        return unfinishedJobs.keptFrom(id);
     }
 
     /** Null until the replica is registered. */

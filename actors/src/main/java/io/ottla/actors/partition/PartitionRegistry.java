@@ -22,6 +22,7 @@ public final class PartitionRegistry {
     private final RefusedBatches refusedBatches = new RefusedBatches();
 
     private volatile int isolatedLeaders;
+    private volatile UnfinishedJobs unfinishedJobs = UnfinishedJobs.NONE;
 
     /** The replica of a partition, or null when this node has none. */
     public @Nullable PartitionHandle find(TopicPartition partition) {
@@ -71,10 +72,19 @@ public final class PartitionRegistry {
         return refusedBatches;
     }
 
+    public UnfinishedJobs unfinishedJobs() {
+        return unfinishedJobs;
+    }
+
+    /** Call it before the first replica is added. */
+    public void setUnfinishedJobs(UnfinishedJobs jobs) {
+        unfinishedJobs = jobs;
+    }
+
     /** Adds a replica; one with another topic id is replaced. */
     public void add(PartitionHandle handle) {
         handle.countReplicationIn(replicationBytesIn);
-        handle.share(fullDisks, refusedBatches);
+        handle.share(fullDisks, refusedBatches, unfinishedJobs);
         handles.put(handle.id().topicPartition(), handle);
     }
 

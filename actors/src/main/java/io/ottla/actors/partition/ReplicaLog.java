@@ -423,7 +423,10 @@ final class ReplicaLog implements MirrorLog {
         LogView before = log.view();
         long fullBefore = log.timesDiskWasFull();
         WorkWatch watch = replica.handle().work().retention();
-        discard(watch.step(() -> log.deleteExpired(nowMs)));
+        PartitionLog.Expired expired =
+                watch.step(() -> log.deleteExpired(nowMs, replica.handle().keptFrom()));
+        replica.handle().work().keepsExpired(expired.keepsExpired());
+        discard(expired.deletions());
         if (log.timesDiskWasFull() > fullBefore) {
             watch.failed(WorkWatch.DISK_FULL);
         } else {

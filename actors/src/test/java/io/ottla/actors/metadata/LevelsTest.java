@@ -147,7 +147,7 @@ class LevelsTest {
             case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";
             case DURABLE_ELIGIBILITY ->
                 "[two of three nodes serve](durability.md#after-a-power-failure) after a power failure";
-            case DEFAULT_DEAD_LETTERS -> "[dead letters](queues.md) for every queue";
+            case GUARDED_DEAD_LETTERS -> "whole [dead letters](reference/queues.md#dead-letters) under ACLs";
             case BACKUP -> "the [backup](backup.md)";
             case SHARE_STATE_CHANGES -> "queues whose work for a job does not grow with their delays and leases";
         };

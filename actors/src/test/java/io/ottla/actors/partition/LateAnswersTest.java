@@ -204,7 +204,7 @@ class LateAnswersTest implements SimulatedHost.Surroundings {
 
     @Test
     void aFollowerWithAFullDiskGivesUpItsLogOnceTheStoreHasMore() {
-        replica.handle().share(new FullDisks(List.of(replica.handle())), new RefusedBatches());
+        replica.handle().share(new FullDisks(List.of(replica.handle())), new RefusedBatches(), UnfinishedJobs.NONE);
         tell(new Partition.Follow(Images.of(2, 1, 1, List.of(1, 2), List.of(2))));
         fromLeader(0);
         disk.setCapacity(disk.usedBytes());

@@ -2,6 +2,7 @@ package io.ottla.coordinators.delivery;
 
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterForm;
+import io.ottla.coordinators.delivery.state.LetterRules;
 import io.ottla.coordinators.delivery.state.Run;
 import io.ottla.coordinators.delivery.state.Standing;
 import io.ottla.limits.BatchRecords;
@@ -42,7 +43,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
     private static final String HEADER = "__dlq.errors.";
 
     /** Where the records have failed. */
-    record Origin(String group, TopicPartition partition, DeliveryRules rules, boolean copiesRecords) {}
+    record Origin(String group, TopicPartition partition, DeliveryRules rules, LetterRules.Target target) {}
 
     /**
      * The letters of the first failed records; it waits for the disk. A record that the log has lost gets a letter without its content.
@@ -55,9 +56,9 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
         long first = failed.get(0).first();
         long last = Long.MAX_VALUE;
         RecordBatch source = null;
-        if (origin.copiesRecords() && first < log.logStartOffset()) {
+        if (origin.target().copiesRecords() && first < log.logStartOffset()) {
             last = log.logStartOffset() - 1;
-        } else if (origin.copiesRecords() && first < log.logEndOffset()) {
+        } else if (origin.target().copiesRecords() && first < log.logEndOffset()) {
             Optional<MemoryRecords> read = read(log, first);
             if (read.isEmpty()) {
                 return Optional.empty();
@@ -179,7 +180,7 @@ record DeadLetterBatch(MemoryRecords records, List<Run> covered) {
                     bare || record instanceof OversizedRecord
                             ? cause + " The record is too large to be copied."
                             : cause));
-            if (!standing.reason().isEmpty()) {
+            if (origin.target().hasReasons() && !standing.reason().isEmpty()) {
                 headers.add(header("reason", standing.reason()));
             }
             ByteBuffer key = record == null ? null : Utils.wrapNullable(record.key());

@@ -72,7 +72,7 @@ final class DeadLetterSender {
         String topic = target.topic();
         refusal = "";
         DeadLetterBatch.Origin origin = new DeadLetterBatch.Origin(
-                handle.id.group(), handle.replica.id().topicPartition(), rules, target.copiesRecords());
+                handle.id.group(), handle.replica.id().topicPartition(), rules, target);
         Optional<DeadLetterBatch> batch = DeadLetterBatch.of(
                 origin,
                 failed,

@@ -1,5 +1,6 @@
 package io.ottla.coordinators.delivery;
 
+import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.config.GroupSettings;
 import io.ottla.actors.config.SettingsOfGroup;
@@ -27,7 +28,7 @@ record DeliveryContext(
     private static final int DEAD_LETTERS = 1;
     private static final int LEASES = 2;
     private static final int CHANGES = 4;
-    private static final int OWN_LETTERS = 8;
+    private static final int GUARDED_LETTERS = 8;
 
     /** An HTTP worker cannot pause as a consumer does. Without a back-off it would use up a job's deliveries in a second. */
     private static final int HTTP_BACKOFF_MS = 10_000;
@@ -44,7 +45,7 @@ record DeliveryContext(
     /** The rules of a group, as they are at each call. */
     Supplier<DeliveryRules> rules(String group) {
         // One for each combination of what the cluster's levels allow.
-        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 2 * OWN_LETTERS)
+        List<Supplier<DeliveryRules>> variants = IntStream.range(0, 2 * GUARDED_LETTERS)
                 .<Supplier<DeliveryRules>>mapToObj(allowed -> new SettingsOfGroup<>(
                         group, node.settings(), node.metadata(), (broker, own) -> read(broker, own, allowed)))
                 .toList();
@@ -55,7 +56,7 @@ record DeliveryContext(
         return (Feature.SHARE_VERSION.level(node.metadata().image()) > 1 ? DEAD_LETTERS : 0)
                 | (storesLeases() ? LEASES : 0)
                 | (node.metadata().image().allows(Capability.SHARE_STATE_CHANGES) ? CHANGES : 0)
-                | (node.metadata().image().allows(Capability.DEFAULT_DEAD_LETTERS) ? OWN_LETTERS : 0);
+                | (node.metadata().image().allows(Capability.GUARDED_DEAD_LETTERS) ? GUARDED_LETTERS : 0);
     }
 
     boolean storesLeases() {
@@ -85,8 +86,9 @@ record DeliveryContext(
         boolean declined = named.isEmpty() && own.containsKey(LETTER_TOPIC);
         return new LetterRules(
                 (allowed & DEAD_LETTERS) != 0 ? named : "",
-                (allowed & OWN_LETTERS) != 0 && !declined && broker.getBoolean("ottla.group.share.dead.letters.enable"),
+                !declined && broker.getBoolean("ottla.group.share.dead.letters.enable"),
                 Optional.of(GroupSettings.getBoolean(LETTER_COPIES, own, broker))
-                        .filter(copies -> own.containsKey(LETTER_COPIES)));
+                        .filter(copies -> own.containsKey(LETTER_COPIES)),
+                (allowed & GUARDED_LETTERS) != 0 || !Authorizers.enforcesAcls(broker));
     }
 }

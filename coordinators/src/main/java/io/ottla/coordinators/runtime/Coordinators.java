@@ -15,6 +15,7 @@ import io.ottla.coordinators.runtime.state.CoordinatorCommand;
 import io.ottla.coordinators.runtime.state.EntityListing;
 import io.ottla.limits.HeapAccount;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -135,7 +136,22 @@ public final class Coordinators {
 
     /** Lists the entities of all shards of this node that match. */
     public void list(Predicate<EntityListing> matches, Reply<EntityList> reply) {
-        List<ActorRef<CoordinatorShard.Command>> asked = List.copyOf(shards.values());
+        ask(List.copyOf(shards.values()), matches, reply);
+    }
+
+    /** Lists all entities of these partitions of the topic. The list has an error unless this node serves them all. */
+    public void list(List<Integer> partitions, Reply<EntityList> reply) {
+        List<ActorRef<CoordinatorShard.Command>> asked =
+                partitions.stream().map(shards::get).filter(Objects::nonNull).toList();
+        if (asked.size() < partitions.size()) {
+            reply.complete(new EntityList(Errors.NOT_COORDINATOR, List.of()));
+        } else {
+            ask(asked, listing -> true, reply);
+        }
+    }
+
+    private static void ask(
+            List<ActorRef<CoordinatorShard.Command>> asked, Predicate<EntityListing> matches, Reply<EntityList> reply) {
         ListCollector collector = new ListCollector(asked.size(), reply);
         asked.forEach(shard -> shard.tell(new CoordinatorShard.ListEntities(matches, collector)));
     }

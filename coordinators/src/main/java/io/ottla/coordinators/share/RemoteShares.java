@@ -2,9 +2,11 @@ package io.ottla.coordinators.share;
 
 import io.ottla.actors.reply.Reply;
 import io.ottla.coordinators.delivery.state.QueueFigures;
+import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,9 @@ public interface RemoteShares {
 
     /** Has a partition's leader count the group's records, from level 4. Empty if it cannot. */
     CompletionStage<Optional<QueueFigures>> figures(int node, SharePartitionId id, boolean added);
+
+    /** Asks a node for {@link ShareStates#startsHere}. Empty if it cannot tell. */
+    CompletionStage<Optional<List<QueueStart>>> queueStarts(int node, List<Integer> statePartitions);
 
     /** Appends dead letters to a partition that the node leads, with {@code acks=all}. */
     void produce(int node, TopicPartition partition, MemoryRecords records, Reply<Errors> reply);

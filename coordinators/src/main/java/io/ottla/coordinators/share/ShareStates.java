@@ -13,6 +13,8 @@ import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.reply.Reply;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.runtime.Coordinators;
+import io.ottla.coordinators.runtime.EntityList;
+import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateCommand;
@@ -83,6 +85,20 @@ public final class ShareStates {
         } else {
             reply.complete(StateAnswer.of(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
+    }
+
+    /** Where the groups stand whose states are in these partitions of the state topic. Empty unless this node serves them all. */
+    public CompletionStage<Optional<List<QueueStart>>> startsHere(List<Integer> partitions) {
+        CompletableFuture<EntityList> listed = new CompletableFuture<>();
+        coordinators.list(partitions, listed::complete);
+        return listed.thenApply(list -> Optional.of(
+                        list.entities().stream().map(QueueStart.class::cast).toList())
+                .filter(starts -> list.error() == Errors.NONE));
+    }
+
+    /** The same, from the node that leads them. */
+    CompletionStage<Optional<List<QueueStart>>> starts(int leader, List<Integer> partitions) {
+        return leader == node.nodeId() ? startsHere(partitions) : remote.queueStarts(leader, partitions);
     }
 
     /** The writes that this node's coordinators have accepted. */

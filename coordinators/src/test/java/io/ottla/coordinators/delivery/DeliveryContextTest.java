@@ -20,7 +20,7 @@ class DeliveryContextTest {
     private static final LetterTopic OWN = new LetterTopic("workers", "jobs");
 
     private final MetadataCache metadata = new MetadataCache();
-    private final BrokerSettings broker = BrokerSettings.of(Map.of());
+    private BrokerSettings broker = BrokerSettings.of(Map.of());
     private final Supplier<DeliveryRules> rules = new DeliveryContext(
                     new OutboundContext(null, "", 1, metadata, () -> broker, null, null, null),
                     null,
@@ -31,24 +31,33 @@ class DeliveryContextTest {
             .rules(OWN.group());
 
     @Test
-    void theNodesOwnLettersBeginWithLevelSix() {
+    void aFailedJobIsKeptBeforeTheLevelIsRaised() {
         apply(new MetadataEvent.ClusterLevelRaised(5));
-        assertThat(target()).isEmpty();
+
+        assertThat(target()).contains(new Target(OWN.name(), Optional.of(OWN), true, true));
+    }
+
+    @Test
+    void underAclsALetterHasItsRecordOnlyOnceEveryNodeGuardsIt() {
+        broker = BrokerSettings.of(
+                Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"));
+        apply(new MetadataEvent.ClusterLevelRaised(5));
+        assertThat(target()).contains(new Target(OWN.name(), Optional.of(OWN), false, false));
 
         apply(new MetadataEvent.ClusterLevelRaised(6));
 
-        assertThat(target()).contains(new Target(OWN.name(), Optional.of(OWN), true));
+        assertThat(target()).contains(new Target(OWN.name(), Optional.of(OWN), true, true));
     }
 
     @Test
     void aNamedTopicGetsNoCopiesUnasked() {
         apply(new MetadataEvent.ClusterLevelRaised(6));
         set("errors.deadletterqueue.topic.name", "dlq.named");
-        assertThat(target()).contains(new Target("dlq.named", Optional.empty(), false));
+        assertThat(target()).contains(new Target("dlq.named", Optional.empty(), false, true));
 
         set("errors.deadletterqueue.copy.record.enable", "true");
 
-        assertThat(target()).contains(new Target("dlq.named", Optional.empty(), true));
+        assertThat(target()).contains(new Target("dlq.named", Optional.empty(), true, true));
     }
 
     @Test

@@ -69,8 +69,8 @@ public enum Capability {
     REPLICATED_DEFAULTS(6),
     /** A replica that forced each record stays eligible through a crash. Older versions do not say what they have forced. */
     DURABLE_ELIGIBILITY(6),
-    /** Each share group has dead letters unless it is told otherwise. Older versions would not guard them. */
-    DEFAULT_DEAD_LETTERS(6);
+    /** The nodes' own dead letters have their records also under ACLs. Older versions would show them to other readers. */
+    GUARDED_DEAD_LETTERS(6);
 
     private final int level;
 

@@ -1,8 +1,11 @@
 package io.ottla.protocol.outbound;
 
 import io.ottla.coordinators.delivery.state.QueueFigures;
+import io.ottla.coordinators.runtime.format.FieldReader;
+import io.ottla.coordinators.runtime.format.FieldWriter;
 import io.ottla.coordinators.share.StateCodec;
 import io.ottla.coordinators.share.state.Drops;
+import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateRequest;
 import io.ottla.coordinators.share.state.StoredState;
@@ -70,6 +73,32 @@ public final class ShareTags {
             epochs.add(new EpochStart(in.getInt(), in.getLong()));
         }
         return new StateRequest.Read(id, leaderEpoch, writer, epochs);
+    }
+
+    /** Asks where the groups stand whose states are in these partitions of the state topic. */
+    static <M extends Message> M askForStarts(M request, List<Integer> statePartitions) {
+        FieldWriter out = new FieldWriter();
+        return OwnField.put(request, out.array(statePartitions, out::int32).toBytes());
+    }
+
+    /** The partitions of the state topic, if the request asks that. */
+    public static Optional<List<Integer>> askedForStarts(Message request) {
+        return OwnField.of(request, 1).map(FieldReader::new).map(in -> in.array(in::int32));
+    }
+
+    /** Adds the answer to that. */
+    public static <M extends Message> M putStarts(M response, List<QueueStart> starts) {
+        FieldWriter out = new FieldWriter();
+        return OwnField.put(
+                response,
+                out.array(starts, start -> out.compactString(start.id()).int64(start.offset()))
+                        .toBytes());
+    }
+
+    static Optional<List<QueueStart>> starts(Message response) {
+        return OwnField.of(response, 1)
+                .map(FieldReader::new)
+                .map(in -> in.array(() -> new QueueStart(in.compactString(), in.int64(), true)));
     }
 
     /** Adds a share partition's figures. */

@@ -5,6 +5,7 @@ import io.ottla.coordinators.delivery.ShareSession;
 import io.ottla.coordinators.delivery.state.QueueFigures;
 import io.ottla.coordinators.share.RemoteShares;
 import io.ottla.coordinators.share.state.DeliveryState;
+import io.ottla.coordinators.share.state.QueueStart;
 import io.ottla.coordinators.share.state.SharePartitionId;
 import io.ottla.coordinators.share.state.StateAnswer;
 import io.ottla.coordinators.share.state.StateBatch;
@@ -213,6 +214,14 @@ final class TcpShares implements RemoteShares {
         return nodes.ask(node, FIGURES_LANE, ACKNOWLEDGE, OwnField.put(naming(id), ShareTags.FIGURES, (byte)
                         (added ? 1 : 0)))
                 .handle((response, failure) -> failure == null ? ShareTags.figures(response) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Optional<List<QueueStart>>> queueStarts(int node, List<Integer> statePartitions) {
+        var request = ShareTags.askForStarts(new ReadShareGroupStateSummaryRequestData(), statePartitions);
+        return nodes.ask(node, FIGURES_LANE, SUMMARIZE, request)
+                .thenApply(ShareTags::starts)
+                .exceptionally(failure -> Optional.empty());
     }
 
     /** Kafka has no request to a share partition, so it is an acknowledgement of nothing by no member. */

@@ -3,7 +3,6 @@ package io.ottla.tier.copy;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.storage.EpochStart;
-import io.ottla.storage.config.LogConfig;
 import io.ottla.tier.format.Entry;
 import io.ottla.tier.format.Manifest;
 import io.ottla.tier.format.Page;
@@ -61,16 +60,16 @@ final class ManifestDraft {
     }
 
     /** Drops the entries below the start, and then those that retention gives up. */
-    void expire(LogConfig config, long storedBytes, long localBytes, long nowMs) throws IOException {
+    void expire(Round.Source log, long storedBytes, long nowMs) throws IOException {
         long[] liveBytes = {storedBytes};
         visit(span -> true, entry -> {
             boolean deleted = entry.nextOffset() <= start;
             liveBytes[0] -= deleted ? entry.bytes() : 0;
             return deleted;
         });
-        Expiry expiry = new Expiry(config, liveBytes[0] + localBytes, nowMs);
+        Expiry expiry = new Expiry(log.config(), liveBytes[0] + log.localBytes(), log.keptFrom(), nowMs);
         visit(span -> span.nextOffset() > start, entry -> {
-            boolean expired = expiry.takes(entry.bytes(), entry.newestMs());
+            boolean expired = expiry.takes(entry.bytes(), entry.newestMs(), entry.nextOffset());
             start = expired ? entry.nextOffset() : start;
             return expired;
         });

@@ -53,9 +53,11 @@ public final class Round {
      *
      * @param due the segments to copy, all below the last stable offset
      * @param localBytes what retention counts besides the store
+     * @param keptFrom no record from this offset on expires by its age
      * @param wholeMs when the first record came that the store still lacks after this round; now if there is none
      */
-    public record Source(LogView view, LogConfig config, List<LocalSegment> due, long localBytes, long wholeMs) {}
+    public record Source(
+            LogView view, LogConfig config, List<LocalSegment> due, long localBytes, long keptFrom, long wholeMs) {}
 
     /**
      * What all rounds of a node share.
@@ -103,7 +105,7 @@ public final class Round {
             draft.cutAt(pointer.cut().get());
         } else if (task.log().isPresent()) {
             Source log = task.log().get();
-            draft.expire(log.config(), pointer.totals().bytes(), log.localBytes(), task.nowMs());
+            draft.expire(log, pointer.totals().bytes(), task.nowMs());
             copy(log, draft);
         }
         return finish(draft, task.log().map(Source::wholeMs));

@@ -180,6 +180,7 @@ final class LedPartition implements Rounds.Owner {
                 log.local().segments(),
                 now.topic().config(),
                 log.view().highWatermark(),
+                log.keptFrom(),
                 host.wallMs());
     }
 
@@ -224,6 +225,7 @@ final class LedPartition implements Rounds.Owner {
                         now.topic().config(),
                         due,
                         Expiry.localBytes(pointer, log.local().segments()),
+                        log.keptFrom(),
                         wholeMs(log.local(), end, nowMs)));
         Round.Task task = new Round.Task(
                 folder,

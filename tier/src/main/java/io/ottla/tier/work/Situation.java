@@ -32,8 +32,8 @@ record Situation(Situation.Topic topic, TierPointer pointer, Optional<Situation.
         }
     }
 
-    /** The leader's log. */
-    record Log(LogView view, LocalLog local) {}
+    /** The leader's log. No record from {@code keptFrom} on expires by its age. */
+    record Log(LogView view, LocalLog local, long keptFrom) {}
 
     /** The first offset on the disk; 0 if that is not known. */
     long localStart() {

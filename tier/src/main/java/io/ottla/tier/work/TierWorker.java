@@ -234,9 +234,9 @@ public final class TierWorker {
                     && replica.filter(one -> awaitsRebuild(one.view())).isPresent()) {
                 led.giveWay();
             }
-            Optional<Situation.Log> log = replica.map(WorkerHost.Replica::view)
-                    .filter(view -> leadsWith(view, partition, pointer))
-                    .flatMap(view -> local.map(segments -> new Situation.Log(view.log(), segments)));
+            Optional<Situation.Log> log = replica.filter(one -> leadsWith(one.view(), partition, pointer))
+                    .flatMap(one ->
+                            local.map(segments -> new Situation.Log(one.view().log(), segments, one.keptFrom())));
             List<String> adopted = image.tiers().topic(topic.id()).adopted();
             led.look(new Situation(
                     topics.compute(

@@ -31,8 +31,8 @@ public interface WorkerHost {
     /** The time of day. */
     long wallMs();
 
-    /** A replica whose log is open, and its log directory. */
-    record Replica(PartitionView view, Path directory) {}
+    /** A replica whose log is open, its log directory, and the offset from which a queue keeps its records. */
+    record Replica(PartitionView view, Path directory, long keptFrom) {}
 
     /** This node's replica of a partition. */
     Optional<Replica> replica(TopicIdPartition id);

@@ -135,7 +135,9 @@ final class NodeProcess implements WorkerHost {
 
     @Override
     public Optional<WorkerHost.Replica> replica(TopicIdPartition id) {
-        return replica().filter(one -> one.id.equals(id)).map(one -> new WorkerHost.Replica(one.view(), LOGS));
+        return replica()
+                .filter(one -> one.id.equals(id))
+                .map(one -> new WorkerHost.Replica(one.view(), LOGS, Long.MAX_VALUE));
     }
 
     @Override

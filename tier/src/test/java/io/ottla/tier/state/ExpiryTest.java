@@ -21,7 +21,7 @@ class ExpiryTest {
     private static long start(long ms, long bytes, long highWatermark) {
         LogConfig config =
                 LogConfig.builder().retentionMs(ms).retentionBytes(bytes).build();
-        return Expiry.start(STORED, LOCAL, config, highWatermark, 10_000);
+        return Expiry.start(STORED, LOCAL, config, highWatermark, Long.MAX_VALUE, 10_000);
     }
 
     @ParameterizedTest
@@ -34,6 +34,14 @@ class ExpiryTest {
     @CsvSource({"10000, 0", "9999, 10", "7999, 30", "6999, 40"})
     void ageAlsoExpiresWhatNeverReachedTheStore(long retentionMs, long start) {
         assertThat(start(retentionMs, -1, 50)).isEqualTo(start);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "9, 0", "10, 10", "29, 10", "30, 30", "39, 30", "40, 40"})
+    void ageExpiresNoUnfinishedJob(long keptFrom, long start) {
+        LogConfig config = LogConfig.builder().retentionMs(6_999).build();
+
+        assertThat(Expiry.start(STORED, LOCAL, config, 50, keptFrom, 10_000)).isEqualTo(start);
     }
 
     @Test

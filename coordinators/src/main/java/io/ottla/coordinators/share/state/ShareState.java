@@ -30,7 +30,7 @@ public final class ShareState implements Entity {
     private final SharePartitionId id;
     private final Predicate<Uuid> topicExists;
     private final Consumer<SharePartitionId> remindLeader;
-    private final Unlisted listing;
+    private final String key;
     private final BitSet usedSlots = new BitSet();
     /** The newest state, without its batches. */
     private Optional<StateRecord.Snapshot> stored = Optional.empty();
@@ -44,12 +44,12 @@ public final class ShareState implements Entity {
         this.remindLeader = remindLeader;
         this.id = id;
         this.topicExists = topicExists;
-        this.listing = new Unlisted(id.key());
+        this.key = id.key();
     }
 
     @Override
     public String id() {
-        return listing.id();
+        return key;
     }
 
     @Override
@@ -258,13 +258,6 @@ public final class ShareState implements Entity {
 
     @Override
     public EntityListing listing() {
-        return listing;
-    }
-
-    private record Unlisted(String id) implements EntityListing {
-        @Override
-        public boolean visible() {
-            return false;
-        }
+        return new QueueStart(key, head().startOffset(), stored.isPresent());
     }
 }

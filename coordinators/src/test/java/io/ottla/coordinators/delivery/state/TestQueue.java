@@ -46,7 +46,7 @@ final class TestQueue implements SharePartition.Host {
                 false,
                 true,
                 "latest",
-                new LetterRules(deadLetterTopic, false, Optional.empty()),
+                new LetterRules(deadLetterTopic, false, Optional.empty(), true),
                 backoffMs,
                 Math.max(backoffMs, httpBackoffMs),
                 MAX_BACKOFF_MS,

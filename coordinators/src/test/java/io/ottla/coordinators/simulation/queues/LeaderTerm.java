@@ -58,7 +58,7 @@ final class LeaderTerm implements SharePartition.Host {
                 false,
                 true,
                 "earliest",
-                new LetterRules("", true, Optional.empty()),
+                new LetterRules("", true, Optional.empty(), true),
                 20,
                 30,
                 50,

@@ -54,11 +54,13 @@ record ShareStateHandler<Q extends ApiMessage, S extends ApiMessage>(
                         ApiVersionRange.of(ApiKeys.DELETE_SHARE_GROUP_STATE, 0, 0),
                         (DeleteShareGroupStateRequestData request) -> ShareStateMessages.requests(request),
                         ShareStateMessages::deleted),
-                new ShareStateHandler<>(
+                new StateSummaryHandler(
                         broker,
-                        ApiVersionRange.of(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY, 0, 1),
-                        (ReadShareGroupStateSummaryRequestData request) -> ShareStateMessages.requests(request),
-                        ShareStateMessages::summarized));
+                        new ShareStateHandler<>(
+                                broker,
+                                ApiVersionRange.of(ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY, 0, 1),
+                                (ReadShareGroupStateSummaryRequestData request) -> ShareStateMessages.requests(request),
+                                ShareStateMessages::summarized)));
     }
 
     @Override
