@@ -55,6 +55,9 @@
 {{- if $security.passwordSecret }}
   {{- $_ := set $all "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }}
 {{- end }}
+{{- if not (and $security.passwordSecret $security.certificatesSecret) }}
+  {{- $_ := set $all "ottla.insecure.accepted" "true" }}
+{{- end }}
 {{- if $security.certificatesSecret }}
   {{- $_ := set $all "ottla.cluster.certificates" "/etc/ottla/certificates" }}
   {{- $_ := set $all "listener.name.clients.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}

@@ -7,6 +7,7 @@ import akka.actor.CoordinatedShutdown;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.remote.artery.tcp.SSLEngineProvider;
 import akka.remote.artery.tcp.SSLEngineProviderSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
@@ -47,7 +48,7 @@ final class ActorSystems {
             NodeOptions options,
             NodeThreads threads,
             FoundFolders folders,
-            Optional<ClusterTls> tls,
+            Optional<? extends SSLEngineProvider> tls,
             RequestMetrics metrics,
             boolean withKey,
             boolean brokerless) {
@@ -69,7 +70,7 @@ final class ActorSystems {
             NodeOptions options,
             NodeThreads threads,
             FoundFolders folders,
-            Optional<ClusterTls> tls,
+            Optional<? extends SSLEngineProvider> tls,
             RequestMetrics metrics,
             boolean withKey,
             boolean brokerless) {
@@ -89,7 +90,9 @@ final class ActorSystems {
             if (tls.isPresent()) {
                 config = config.withValue("akka.remote.artery.transport", ConfigValueFactory.fromAnyRef("tls-tcp"));
             }
-            ActorSystemSetup setup = tls.map(own -> own.actorSystemSetup()
+            ActorSystemSetup setup = tls.map(own -> (own instanceof ClusterTls cluster
+                                    ? cluster.actorSystemSetup()
+                                    : ActorSystemSetup.empty())
                             .and(SSLEngineProviderSetup.create(
                                     system -> new NodeHandshakes(own, metrics, NodeHandshakes.MAX_UNFINISHED))))
                     .orElseGet(ActorSystemSetup::empty)

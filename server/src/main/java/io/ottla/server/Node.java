@@ -5,9 +5,7 @@ import io.ottla.actors.config.SettingsException;
 import io.ottla.actors.membership.MembershipRefusedException;
 import io.ottla.actors.node.NodeRefusedException;
 import io.ottla.actors.reply.Stages;
-import io.ottla.protocol.net.PortSecurity;
 import io.ottla.server.address.HostAndPort;
-import io.ottla.server.certificates.NodeCertificate;
 import io.ottla.server.folders.FolderLock;
 import io.ottla.server.folders.FolderOwner;
 import io.ottla.server.folders.FoundFolders;
@@ -58,11 +56,11 @@ public final class Node implements AutoCloseable {
         try {
             NodeSettings settings = checkedSettings(options);
             FoundFolders.check(options, settings);
-            // The listeners and the HTTP port may use the fetched certificate too.
-            NodeCertificate.fetchIfInvited(settings.broker());
-            checkSecurity(settings.broker());
+            SecurityCheck.run(options, settings.broker());
             logWhatDoesNothing(settings);
-            Exposure.of(options, settings.broker()).box().ifPresent(log::warn);
+            new Exposure(options, settings.broker())
+                    .openPorts()
+                    .forEach(port -> log.warn("{} serves other machines without a login", port));
             FolderLock lock = FolderLock.take(FoundFolders.journal(options.dataDir()));
             try {
                 Node node = new Node(lock, NodeRun.start(options, settings));
@@ -85,7 +83,7 @@ public final class Node implements AutoCloseable {
     public static void check(NodeOptions options) {
         try {
             BrokerSettings settings = checkedSettings(options).broker();
-            checkSecurity(settings);
+            SecurityCheck.run(options, settings);
             NodeTiers.mistake(settings).ifPresent(mistake -> {
                 throw StartFailure.usage(mistake);
             });
@@ -232,13 +230,6 @@ public final class Node implements AutoCloseable {
 
     private synchronized boolean isClosing() {
         return closing;
-    }
-
-    /** Reads certificates and login settings, so that a bad one stops the node before it creates anything. */
-    private static void checkSecurity(BrokerSettings settings) {
-        NodeCertificate.load(settings);
-        PortSecurity.load(settings).close();
-        HttpAccess.check(settings);
     }
 
     private static void logWhatDoesNothing(NodeSettings settings) {

@@ -155,9 +155,7 @@ final class NodeHttp {
         parts.export(certificates);
         SecurityWarnings warnings = new SecurityWarnings(Broker.of(broker), clients, certificates, links, secret);
         checks.add(warnings);
-        Exposure exposure = Exposure.of(options, settings.broker());
-        exposure.health().ifPresent(checks::add);
-        parts.export(exposure.metric());
+        parts.export(new Exposure(options, settings.broker()).metric());
         List<HealthCheck> loginChecks = Stream.concat(
                         access.gate().health().stream(), Stream.of(new LoginsCheck(security)))
                 .toList();

@@ -1,6 +1,7 @@
 package io.ottla.server;
 
 import akka.actor.typed.ActorSystem;
+import akka.remote.artery.tcp.SSLEngineProvider;
 import io.ottla.actors.config.NodeThreads;
 import io.ottla.actors.controller.state.liveness.LivenessTiming;
 import io.ottla.actors.courier.Silence;
@@ -8,6 +9,7 @@ import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.metadata.Endpoints;
+import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.NodeIdentity;
 import io.ottla.actors.node.vitals.VitalActor;
@@ -23,6 +25,7 @@ import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.outbound.connection.IncarnationKey;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.NodeCertificate;
+import io.ottla.server.certificates.OwnCertificate;
 import io.ottla.server.folders.DataFolders;
 import io.ottla.server.folders.FoundFolders;
 import io.ottla.server.folders.OpenDisks;
@@ -40,7 +43,10 @@ import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.NodeSettings;
 import io.ottla.server.options.Roles;
 import io.ottla.server.parts.NodeTiers;
+import io.ottla.server.security.ClosedPort;
+import io.ottla.server.security.Exposure;
 import io.ottla.server.security.HttpAccess;
+import io.ottla.server.security.JoinCheck;
 import io.ottla.web.health.HealthCheck;
 import java.time.Clock;
 import java.time.Duration;
@@ -79,6 +85,7 @@ final class NodeStartup {
 
     /** What a node has before its broker starts. */
     private record Admitted(
+            Optional<FirstUser> firstUser,
             Optional<ClusterTls> tls,
             PortSecurity security,
             KafkaPort port,
@@ -124,11 +131,20 @@ final class NodeStartup {
         settings.conventionalHttp(options).forEach(HttpFronts::requireFree);
         FoundFolders found = FoundFolders.look(options.dataDir(), settings);
         QuorumFolder.requireKnownVersion(found.journal());
+        Optional<OwnCertificate> own = OwnCertificate.issue(options, settings.broker());
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
+        Optional<? extends SSLEngineProvider> clusterPort =
+                new Exposure(options, settings.broker()).closesClusterPort() ? Optional.of(new ClosedPort()) : tls;
         PortSecurity security = resources.add(PortSecurity.load(settings.broker()));
         // The actor system and the folders are the two slow parts, and need nothing of each other.
         CompletableFuture<ActorSystem<Void>> starting = ActorSystems.start(
-                options, NodeThreads.of(settings.broker()), found, tls, metrics, checksCallers(), isBrokerless());
+                options,
+                NodeThreads.of(settings.broker()),
+                found,
+                clusterPort,
+                metrics,
+                checksCallers(),
+                isBrokerless());
         resources.add(() -> ActorSystems.stop(starting, last.get()));
         KafkaPort port = resources.add(
                 KafkaPorts.bind(settings.broker(), InternalListener.of(options, settings.broker()), metrics));
@@ -136,6 +152,7 @@ final class NodeStartup {
         Optional<OpenDisks> early = found.journalIsLost() ? Optional.empty() : Optional.of(open(found));
         ActorSystem<Void> system = starting.join();
         actors = system;
+        own.ifPresent(certificate -> certificate.follow(system));
         tls.ifPresent(certificates -> certificates.follow(system));
         Vitals vitals = Vitals.start(system);
         long silenceMs = settings.broker().getLong(LivenessTiming.SETTING);
@@ -143,10 +160,23 @@ final class NodeStartup {
         Membership membership = Membership.start(system, found.membership(options, settings));
         vitals.over(VitalActor.MEMBERSHIP);
         DataFolders folders = found.format(
-                WaitingFront.during(membership.admitted(), system, options.http(), settings, security),
+                WaitingFront.during(
+                        new JoinCheck(system, options).during(membership.admitted()),
+                        system,
+                        options.http(),
+                        settings,
+                        security),
                 membership.address());
         return new Admitted(
-                tls, security, port, system, vitals, membership, folders, early.orElseGet(() -> open(found)));
+                options.firstUser().or(() -> own.flatMap(OwnCertificate::administrator)),
+                tls,
+                security,
+                port,
+                system,
+                vitals,
+                membership,
+                folders,
+                early.orElseGet(() -> open(found)));
     }
 
     /** An open node has nothing to guard with an {@link IncarnationKey}, and starts sooner without one. */
@@ -177,8 +207,8 @@ final class NodeStartup {
                 InternalListener.secure(security, node.tls(), Broker.of(broker).metadata()));
         InternalClients clients =
                 new InternalClients(Broker.of(broker), advertised, internal, IncarnationKey.of(system));
-        CompletionStage<Boolean> serving = node.membership()
-                .entered()
+        CompletionStage<Boolean> serving = new JoinCheck(system, options)
+                .during(node.membership().entered())
                 .thenCompose(entered -> broker.serving().thenApply(done -> true));
         boolean secured = clients.needsTickets() || security.guardsClients();
         if (secured) {
@@ -289,7 +319,7 @@ final class NodeStartup {
                 node.folders().logDirIds(),
                 node.disks().cleanShutdownEpoch(),
                 endpoints,
-                options.firstUser(),
+                node.firstUser(),
                 Roles.withoutBroker(settings.broker()));
     }
 }

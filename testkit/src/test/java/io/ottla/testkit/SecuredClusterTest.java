@@ -16,7 +16,6 @@ import com.typesafe.config.ConfigFactory;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.outbound.connection.KafkaConnector;
 import io.ottla.server.address.HostAndPort;
-import io.ottla.server.certificates.Invitation;
 import io.ottla.testkit.node.NodeSpec;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -43,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes with certificates, ACLs and only a SASL_SSL listener. The third gets its certificate with a join token. */
+/** Three nodes with certificates, ACLs and only a SASL_SSL listener. */
 @Tag("faults")
 @Tag("part:security")
 class SecuredClusterTest {
@@ -63,14 +62,8 @@ class SecuredClusterTest {
                 .set("transaction.state.log.num.partitions", "1");
         SecuredSetup.node(setup.issue("node1")).forEach((name, value) -> builder.set(1, name, value));
         SecuredSetup.node(setup.issue("node2")).forEach((name, value) -> builder.set(2, name, value));
-        SecuredSetup.node(root.resolve("invited")).forEach((name, value) -> builder.set(3, name, value));
-        try (Invitation invitation =
-                Invitation.open(setup.authority, List.of("127.0.0.1"), new HostAndPort("127.0.0.1", 0))) {
-            Path token =
-                    Files.writeString(root.resolve("token"), invitation.token().text());
-            cluster = builder.set(3, "ottla.cluster.join.token.file", token.toString())
-                    .start();
-        }
+        SecuredSetup.node(setup.issue("node3")).forEach((name, value) -> builder.set(3, name, value));
+        cluster = builder.start();
     }
 
     @AfterAll
@@ -94,7 +87,6 @@ class SecuredClusterTest {
             commit(client, "after");
             SecuredSetup.assertCommitted(client, "orders", "before", "before", "after", "after");
         } finally {
-            // It needs no second token.
             cluster.startBroker(3);
         }
     }

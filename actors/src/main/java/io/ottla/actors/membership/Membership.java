@@ -22,6 +22,7 @@ import io.ottla.actors.membership.state.DownedNodes;
 import io.ottla.actors.membership.state.MemberAt;
 import io.ottla.actors.remote.ClusterGate;
 import io.ottla.actors.remote.NodeAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +79,11 @@ public final class Membership {
         ActorRef<Command> actor =
                 system.systemActorOf(create(settings, files, stored, probe, outcome), Wire.ACTOR, Props.empty());
         return new Membership(actor, Cluster.get(system), settings.expected(), probe, outcome);
+    }
+
+    /** Whether the node with this folder has run beside others. It changes no file. */
+    public static boolean hasHadPeers(Path folder) {
+        return !new MembershipFiles(folder).members().isEmpty();
     }
 
     /** How many nodes begin the cluster together, if this node begins one; 0 if it only joins one. */

@@ -100,7 +100,7 @@ final class MembershipFiles {
     }
 
     /** The addresses only help to find the cluster, and are written anew once it is found. */
-    private List<NodeAddress> members() {
+    List<NodeAddress> members() {
         try {
             return load("members.json", Members.class).map(Members::addresses).orElse(List.of());
         } catch (UncheckedIOException damaged) {

@@ -286,6 +286,10 @@ public final class OttlaProcess implements AutoCloseable {
         command.addAll(List.of("--data", data().toString()));
         command.addAll(List.of("--kafka", addresses.kafka(), "--http", addresses.http()));
         Map<String, String> all = new HashMap<>(settings.settings());
+        if (settings.version() == Version.TODAY) {
+            // Many tests run open nodes in network namespaces, or nodes with logins and without certificates.
+            all.putIfAbsent("ottla.insecure.accepted", "true");
+        }
         all.replace(LOG_DIRS, logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
         all.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         ProcessBuilder builder =

@@ -8,10 +8,12 @@ import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,7 +41,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * A CA in a folder, which issues P-256 certificates for TLS servers and clients. Its public methods throw {@link
+ * A CA, which issues P-256 certificates for TLS servers and clients. Its public methods throw {@link
  * IllegalArgumentException} with one line for the operator.
  */
 public final class CertificateAuthority {
@@ -50,22 +52,30 @@ public final class CertificateAuthority {
     private static final Pattern HOST_NAME = Pattern.compile("(\\*\\.)?\\w[\\w.-]{0,252}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private final Path folder;
+    private final Path certificateFile;
     private final PrivateKey key;
     private final String trusted;
     private final X509Certificate certificate;
 
-    private CertificateAuthority(Path folder) throws IOException, GeneralSecurityException {
-        this.folder = folder;
-        this.key = Pem.privateKey(TextFiles.read(folder.resolve(KEY_FILE)), Optional.empty());
-        this.trusted = TextFiles.read(folder.resolve(ClusterTls.CA_FILE));
-        this.certificate = Pem.certificates(trusted).get(0);
+    /** The first certificate is the CA's own. Nodes also trust the others. */
+    CertificateAuthority(String key, String certificates, Path certificateFile) throws GeneralSecurityException {
+        this.certificateFile = certificateFile;
+        this.key = Pem.privateKey(key, Optional.empty());
+        List<X509Certificate> all = Pem.certificates(certificates);
+        this.certificate = all.get(0);
+        StringBuilder text = new StringBuilder();
+        for (X509Certificate one : all) {
+            text.append(PemFiles.text(one));
+        }
+        this.trusted = text.toString();
     }
 
     /** Opens the CA in a folder. */
     public static CertificateAuthority open(Path folder) {
         try {
-            return new CertificateAuthority(folder);
+            Path certificates = folder.resolve(ClusterTls.CA_FILE);
+            return new CertificateAuthority(
+                    TextFiles.read(folder.resolve(KEY_FILE)), TextFiles.read(certificates), certificates);
         } catch (IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(
                     "cannot read the CA in " + folder + " (" + e + "): name the folder with ca.pem and " + KEY_FILE, e);
@@ -76,7 +86,9 @@ public final class CertificateAuthority {
     public static CertificateAuthority openOrCreate(Path folder) {
         if (!Files.exists(folder.resolve(KEY_FILE)) && !Files.exists(folder.resolve(ClusterTls.CA_FILE))) {
             try {
-                create(folder);
+                KeyPair pair = PemFiles.newKeyPair();
+                PemFiles.write(folder, KEY_FILE, PemFiles.text(pair.getPrivate()));
+                PemFiles.write(folder, ClusterTls.CA_FILE, selfSigned(pair));
             } catch (IOException | GeneralSecurityException e) {
                 throw unwritable(folder, e);
             }
@@ -84,15 +96,27 @@ public final class CertificateAuthority {
         return open(folder);
     }
 
-    private static void create(Path folder) throws IOException, GeneralSecurityException {
-        KeyPair pair = PemFiles.newKeyPair();
+    /** The certificate of a new CA, as PEM. */
+    static String selfSigned(KeyPair pair) throws IOException, GeneralSecurityException {
         X500Name name = commonName("Ottla CA " + UUID.randomUUID());
-        X509v3CertificateBuilder draft = draft(name, name, pair.getPublic(), CA_LIFETIME)
+        X509v3CertificateBuilder draft = draft(name, name, pair.getPublic(), CA_LIFETIME, Instant.now())
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
-        String signed = sign(draft, pair.getPrivate());
-        PemFiles.write(folder, KEY_FILE, PemFiles.text(pair.getPrivate()));
-        PemFiles.write(folder, ClusterTls.CA_FILE, signed);
+        return sign(draft, pair.getPrivate());
+    }
+
+    /** Fails unless nodes would accept the certificates that it issues now. */
+    void checkUsable() throws IOException, GeneralSecurityException {
+        if (certificate.getBasicConstraints() < 0) {
+            throw new CertificateException("its first certificate is not that of a CA");
+        }
+        certificate.checkValidity();
+        String issued = certify(certificate.getPublicKey(), "check", List.of(), LIFETIME, Instant.now());
+        try {
+            Pem.certificates(issued).get(0).verify(certificate.getPublicKey());
+        } catch (GeneralSecurityException mismatch) {
+            throw new CertificateException("its key does not belong to its first certificate", mismatch);
+        }
     }
 
     /** Refuses anything but host names and IP addresses. The first label of a name may be a wildcard. */
@@ -105,9 +129,9 @@ public final class CertificateAuthority {
         }
     }
 
-    /** The CA's certificate, usable as a PEM trust store. */
+    /** The file that has the CA's certificate. */
     public Path certificateFile() {
-        return folder.resolve(ClusterTls.CA_FILE);
+        return certificateFile;
     }
 
     /**
@@ -118,26 +142,32 @@ public final class CertificateAuthority {
      * @return the file with key and certificate, usable as a PEM key store
      */
     public Path issue(Path target, String name, List<String> hosts) {
+        return issue(target, name, hosts, LIFETIME, Instant.now());
+    }
+
+    Path issue(Path target, String name, List<String> hosts, Duration lifetime, Instant now) {
         checkHosts(hosts);
         try {
             KeyPair pair = PemFiles.newKeyPair();
-            return PemFiles.writeNode(target, pair.getPrivate(), certify(pair.getPublic(), name, hosts), trusted);
+            return PemFiles.writeNode(
+                    target, pair.getPrivate(), certify(pair.getPublic(), name, hosts, lifetime, now), trusted);
         } catch (IOException | GeneralSecurityException e) {
             throw unwritable(target, e);
         }
     }
 
-    /** The CA certificates that nodes must trust, as PEM. */
-    String trusted() {
+    /** The CA certificates that nodes and clients must trust, as PEM. */
+    public String trusted() {
         return trusted;
     }
 
     /** A certificate for a public key, as PEM. */
-    String certify(PublicKey subject, String name, List<String> hosts) throws IOException, GeneralSecurityException {
+    private String certify(PublicKey subject, String name, List<String> hosts, Duration lifetime, Instant now)
+            throws IOException, GeneralSecurityException {
         X500Name issuer =
                 X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
         KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
-        X509v3CertificateBuilder draft = draft(issuer, commonName(name), subject, LIFETIME)
+        X509v3CertificateBuilder draft = draft(issuer, commonName(name), subject, lifetime, now)
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                 .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                 .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
@@ -155,9 +185,9 @@ public final class CertificateAuthority {
         return sign(draft, key);
     }
 
-    private static X509v3CertificateBuilder draft(X500Name issuer, X500Name subject, PublicKey key, Duration lifetime)
+    private static X509v3CertificateBuilder draft(
+            X500Name issuer, X500Name subject, PublicKey key, Duration lifetime, Instant now)
             throws IOException, GeneralSecurityException {
-        Instant now = Instant.now();
         return new JcaX509v3CertificateBuilder(
                         issuer,
                         new BigInteger(127, RANDOM),
@@ -176,7 +206,7 @@ public final class CertificateAuthority {
             return PemFiles.text(new JcaX509CertificateConverter()
                     .getCertificate(draft.build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer))));
         } catch (OperatorCreationException e) {
-            throw new IllegalArgumentException("cannot sign with " + KEY_FILE + ": it must hold an EC key", e);
+            throw new KeyException("the CA's key must be an EC key", e);
         }
     }
 

@@ -3,18 +3,15 @@ package io.ottla.server.certificates;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.server.lifecycle.StartFailure;
-import io.ottla.server.options.LogDirNames;
-import io.ottla.text.TextFiles;
+import io.ottla.server.options.SecureDefaults;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 
 /** Finds the certificate that identifies this node to the others. Failures are {@link StartFailure}s. */
 public final class NodeCertificate {
-    static final String FOLDER = "ottla.cluster.certificates";
-    private static final String TOKEN_FILE = "ottla.cluster.join.token.file";
+    private static final String FOLDER = SecureDefaults.CERTIFICATES;
 
     private NodeCertificate() {}
 
@@ -32,32 +29,6 @@ public final class NodeCertificate {
                 .map(folder -> folder.resolve(ClusterTls.CA_FILE));
     }
 
-    /** Redeems the join token, if there is one and the node has no certificate yet. */
-    public static void fetchIfInvited(BrokerSettings settings) {
-        Optional<String> tokenFile = settings.findString(TOKEN_FILE);
-        if (tokenFile.isEmpty()) {
-            return;
-        }
-        Path folder = folder(settings)
-                .orElseThrow(
-                        () -> StartFailure.usage(TOKEN_FILE + " needs a folder for the certificate: set " + FOLDER));
-        if (Files.exists(folder.resolve(ClusterTls.NODE_FILE))) {
-            return;
-        }
-        Path existing = LogDirNames.nearestExisting(folder);
-        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
-            throw StartFailure.usage(existing + " is not a writable folder: change " + FOLDER);
-        }
-        try {
-            JoinToken.parse(TextFiles.read(Path.of(tokenFile.get()))).redeem(folder);
-        } catch (IOException e) {
-            // The value is not quoted: it may be the token itself.
-            throw StartFailure.usage("cannot read " + TOKEN_FILE + ": name a file that holds the token");
-        } catch (IllegalArgumentException e) {
-            throw StartFailure.failed(String.valueOf(e.getMessage()), e);
-        }
-    }
-
     /** Reads the certificate; empty if the cluster runs without certificates. */
     public static Optional<ClusterTls> load(BrokerSettings settings) {
         Optional<Path> folder = folder(settings);
@@ -65,7 +36,7 @@ public final class NodeCertificate {
             return folder.isEmpty() ? Optional.empty() : Optional.of(new ClusterTls(folder.get()));
         } catch (IOException | GeneralSecurityException e) {
             throw StartFailure.usage(FOLDER + "=" + folder.orElseThrow() + " is unusable (" + e
-                    + "): copy this node's folder from 'ottla cluster certificates', or set " + TOKEN_FILE);
+                    + "): copy this node's folder from 'ottla cluster certificates'");
         }
     }
 }

@@ -4,6 +4,7 @@ import io.ottla.actors.journal.PrivateFiles;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.journal.state.KnownVoters;
 import io.ottla.actors.membership.Admission;
+import io.ottla.actors.membership.Membership;
 import io.ottla.actors.membership.MembershipSettings;
 import io.ottla.actors.membership.MembershipSettings.Belonging;
 import io.ottla.actors.remote.NodeAddress;
@@ -72,6 +73,11 @@ public record FoundFolders(
         usable.forEach(FoundFolders::checkUsable);
         Optional<Belonging> owner = owner(journal, usable, settings.nodeId());
         return new FoundFolders(journal, usable, absent, known, owner, owner.isPresent() && !hasJournal);
+    }
+
+    /** Whether the node with this data folder has run beside others. Creates nothing. */
+    public static boolean havePeers(Path dataDir) {
+        return Membership.hasHadPeers(dataDir.resolve(JOURNAL));
     }
 
     /** What the membership needs to know of the folders and of the node's options. */

@@ -2,6 +2,7 @@ package io.ottla.server.options;
 
 import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,5 +28,12 @@ public record NodeFlags(
 
     public NodeFlags {
         set = Map.copyOf(set);
+    }
+
+    /** The same with one more setting. */
+    public NodeFlags with(String name, String value) {
+        Map<String, String> more = new HashMap<>(set);
+        more.put(name, value);
+        return new NodeFlags(data, kafka, http, akka, join, more);
     }
 }

@@ -3,6 +3,7 @@ package io.ottla.server.options;
 import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.server.address.HostAndPort;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -104,6 +105,13 @@ public record NodeOptions(
                 .or(() -> akka.isWildcard() ? Optional.of(NodeSettings.hostName()) : Optional.empty())
                 .map(host -> new HostAndPort(host, akka.port()))
                 .orElse(akka);
+    }
+
+    /** The addresses in {@code --join}, without this node's own. */
+    public List<HostAndPort> otherNodes() {
+        return join.join().stream()
+                .filter(other -> !other.nodeAddress().equals(reachedAt().nodeAddress()))
+                .toList();
     }
 
     /** Whether these options name no cluster, although other machines may have joined a node that ran with them. */

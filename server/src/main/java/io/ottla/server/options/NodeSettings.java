@@ -33,7 +33,16 @@ public record NodeSettings(BrokerSettings broker, List<Path> logDirs, Optional<I
      * @throws StartFailure if a setting cannot be used
      */
     public static NodeSettings of(NodeOptions options) {
+        return of(options, options.dataDir().resolve("certificates"));
+    }
+
+    /** The same for a node that issues its certificate into this folder, if it has the cluster key. */
+    public static NodeSettings of(NodeOptions options, Path certificates) {
         Map<String, String> given = new HashMap<>(prepare(options.settings()));
+        if (given.containsKey(SecureDefaults.KEY_FILE)) {
+            given = SecureDefaults.addTo(
+                    given, options, certificates.toAbsolutePath().normalize(), NodeSettings::parse);
+        }
         given.putIfAbsent("listeners", "PLAINTEXT://" + options.kafka());
         if (options.mode() == NodeOptions.Mode.DEV) {
             // Nobody else is coming: the first member of a group need not wait for others.

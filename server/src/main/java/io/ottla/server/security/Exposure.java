@@ -5,8 +5,7 @@ import io.ottla.actors.config.Listener;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.certificates.NodeCertificate;
 import io.ottla.server.options.NodeOptions;
-import io.ottla.web.health.Health;
-import io.ottla.web.health.HealthCheck;
+import io.ottla.server.options.SecureDefaults;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -14,50 +13,82 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /**
- * The ports that other machines can use without authentication. It checks the bound listeners, because a security setting
- * that no listener uses protects nothing.
- *
- * @param warnings one line for each such port
- * @param accepted whether the operator has accepted the risk
+ * Decides whether a node may open its ports (safety rule S3). It goes by the listeners that are bound, because a security setting that no
+ * listener uses protects nothing.
  */
-public record Exposure(List<String> warnings, boolean accepted) {
-    private static final String ACCEPTED = "ottla.insecure.accepted";
-    private static final String ADVICE = """
+public record Exposure(NodeOptions options, BrokerSettings settings) {
+    private static final String INSECURE = "--insecure (" + SecureDefaults.INSECURE + "=true)";
+    private static final String WAYS_ON = ". Create a key with 'ottla cluster key FILE', and start every node with"
+            + " --secure FILE. Or, on a trusted network, add " + INSECURE;
 
-            1. Require users (docs/security.md). Add one, then restart with these settings:
-                 ottla user add admin
-                 listeners=SASL_PLAINTEXT://:9092
-                 sasl.enabled.mechanisms=SCRAM-SHA-512
-               With several nodes, follow the steps in docs/security/nodes.md instead.
-            2. Require certificates between nodes (docs/security/nodes.md):
-                 ottla cluster certificates HOST1 HOST2 HOST3
-                 ottla.cluster.certificates=ottla-certificates/HOST1
-            3. Or accept the risk on a trusted network:
-                 ottla.insecure.accepted=true
-            """;
+    /**
+     * Why the node must not start; empty if it may.
+     *
+     * @param hasPeers whether its options or its folder name other nodes
+     */
+    public Optional<String> refusal(boolean hasPeers) {
+        if (isAccepted()) {
+            return Optional.empty();
+        }
+        // A listener that the settings name is the operator's word for that listener.
+        List<String> open = options.settings().containsKey("listeners") ? new ArrayList<>() : openListeners();
+        open.addAll(otherOpenPorts());
+        if (!open.isEmpty()) {
+            return Optional.of(String.join(" and ", open) + " would serve other machines without a login" + WAYS_ON);
+        }
+        if (hasPeers && closesClusterPort()) {
+            return Optional.of("this node has logins and belongs to other nodes, but anybody could join them at the"
+                    + " cluster port " + options.akka() + ", and change passwords" + WAYS_ON);
+        }
+        return settings.listeners().stream()
+                .filter(listener -> settings.findString(SecureDefaults.KEY_FILE).isPresent())
+                .filter(listener ->
+                        listener.protocol() == SecurityProtocol.SASL_PLAINTEXT || !authenticates(listener, settings))
+                .findFirst()
+                .map(listener -> "--secure gives every port TLS and a login, but the listener " + listener.name()
+                        + " is " + listener.protocol() + ": make it SASL_SSL, or keep it with " + INSECURE);
+    }
 
-    public static Exposure of(NodeOptions options, BrokerSettings settings) {
-        List<String> warnings = new ArrayList<>();
+    /** Whether the node lets no other node in. It has logins, and no certificate by which nodes could prove themselves. */
+    public boolean closesClusterPort() {
+        return !isAccepted() && NodeCertificate.folder(settings).isEmpty() && HttpAccess.authenticates(settings);
+    }
+
+    /** The ports that other machines can use without a login. */
+    public List<String> openPorts() {
+        List<String> open = openListeners();
+        open.addAll(otherOpenPorts());
+        return open;
+    }
+
+    private List<String> openListeners() {
+        List<String> open = new ArrayList<>();
         for (Listener listener : settings.listeners()) {
             HostAndPort address =
                     new HostAndPort(listener.host().isEmpty() ? "0.0.0.0" : listener.host(), listener.port());
             if (!address.isLoopback() && !authenticates(listener, settings)) {
-                warnings.add(warning("Kafka", address));
+                open.add("the Kafka port " + address);
             }
         }
-        if (!options.http().isLoopback() && !HttpAccess.authenticates(settings)) {
-            warnings.add(warning("HTTP", options.http()));
-        }
-        if (!options.akka().isLoopback() && NodeCertificate.folder(settings).isEmpty()) {
-            warnings.add(warning("Akka", options.akka()));
-        }
-        return new Exposure(List.copyOf(warnings), settings.getBoolean(ACCEPTED));
+        return open;
     }
 
-    private static String warning(String port, HostAndPort address) {
-        return "the " + port + " port listens on " + address + " without authentication";
+    private List<String> otherOpenPorts() {
+        List<String> open = new ArrayList<>();
+        if (!options.http().isLoopback() && !HttpAccess.authenticates(settings)) {
+            open.add("the HTTP port " + options.http());
+        }
+        if (!options.akka().isLoopback() && NodeCertificate.folder(settings).isEmpty() && !closesClusterPort()) {
+            open.add("the cluster port " + options.akka());
+        }
+        return open;
+    }
+
+    private boolean isAccepted() {
+        return settings.getBoolean(SecureDefaults.INSECURE);
     }
 
     /** Whether a Kafka listener needs a login. The HTTP port then needs one too. */
@@ -75,48 +106,16 @@ public record Exposure(List<String> warnings, boolean accepted) {
         };
     }
 
-    private boolean isQuiet() {
-        return accepted || warnings.isEmpty();
-    }
-
-    /** The message for the log at start. The box has no sides, so that its lines can be pasted. */
-    public Optional<String> box() {
-        if (isQuiet()) {
-            return Optional.empty();
-        }
-        String rule = "+" + "=".repeat(86) + "+";
-        String text = "Everyone who can reach these ports can read, change and delete all data:\n- "
-                + String.join("\n- ", warnings) + "\n" + ADVICE;
-        return Optional.of("THIS NODE IS NOT SECURED\n" + rule + "\n" + text.indent(2) + rule);
-    }
-
-    /** A warning in {@code /health/ready}, which leaves the node ready. */
-    public Optional<HealthCheck> health() {
-        return isQuiet() ? Optional.empty() : Optional.of(new SecurityWarning());
-    }
-
-    /** The number of open ports, also if they are accepted. */
+    /** The number of open ports. */
     public MultiCollector metric() {
-        return () -> MetricSnapshots.of(GaugeSnapshot.builder()
+        GaugeSnapshot ports = GaugeSnapshot.builder()
                 .name("ottla_insecure_ports")
                 .help("Ports that other machines can use without authentication")
                 .dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
-                        .labels(Labels.of("accepted", Boolean.toString(accepted)))
-                        .value(warnings.size())
+                        .labels(Labels.of("accepted", Boolean.toString(isAccepted())))
+                        .value(openPorts().size())
                         .build())
-                .build());
-    }
-
-    private record SecurityWarning() implements HealthCheck {
-        @Override
-        public String name() {
-            return "security";
-        }
-
-        @Override
-        public Health check() {
-            return new Health.Warning(
-                    "ports are open without authentication: see the log at start, or set " + ACCEPTED + "=true");
-        }
+                .build();
+        return () -> MetricSnapshots.of(ports);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.protocol.outbound.connection.ClusterTls;
-import io.ottla.server.address.HostAndPort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -47,21 +46,6 @@ class CertificatesTest {
     }
 
     @Test
-    void aJoinTokenWorksOnceAndSurvivesWrongOnes() throws Exception {
-        try (Invitation invitation = Invitation.open(authority("ca"), List.of("a"), new HostAndPort("127.0.0.1", 0))) {
-            String token = invitation.token().text();
-
-            assertRefused("0".repeat(64) + token.substring(64));
-            JoinToken.parse(token + "\n").redeem(root.resolve("a"));
-            assertRefused(token);
-        }
-        assertThat(new ClusterTls(root.resolve("a"))
-                        .createServerSSLEngine("a", 1)
-                        .getNeedClientAuth())
-                .isTrue();
-    }
-
-    @Test
     void theKeyOfAnotherNodeDoesNotLoad() throws Exception {
         Path own = authority("ca").issue(root.resolve("a"), "a", List.of());
         Path other = authority("ca").issue(root.resolve("b"), "b", List.of());
@@ -72,13 +56,6 @@ class CertificatesTest {
 
     private static String without(String block, Path pem) throws Exception {
         return Files.readString(pem).replaceAll("-----BEGIN " + block + "-----[^-]*-----END " + block + "-----", "");
-    }
-
-    private void assertRefused(String token) {
-        assertThatThrownBy(() -> JoinToken.parse(token).redeem(root.resolve("refused")))
-                .hasMessageContaining("wrong, used or expired")
-                .hasMessageNotContaining(token.substring(0, 64));
-        assertThat(root.resolve("refused")).doesNotExist();
     }
 
     private CertificateAuthority authority(String name) {

@@ -5,6 +5,7 @@ import io.ottla.server.Node;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.options.JoinOptions;
 import io.ottla.server.options.NodeOptions;
+import io.ottla.server.options.SecureDefaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,8 @@ public final class ServerNode implements EmbeddedNode {
         settings.putIfAbsent("ottla.threads.follow.cores", "false");
         // A test's records need not outlast a power failure.
         settings.putIfAbsent("log.flush.interval.messages", Long.toString(Long.MAX_VALUE));
+        // A test's brokers are on loopback, and join each other without certificates.
+        settings.putIfAbsent(SecureDefaults.INSECURE, "true");
         String user = settings.remove(NodeSpec.FIRST_USER);
         String password = settings.remove(NodeSpec.FIRST_PASSWORD);
         NodeOptions options = NodeOptions.dev(spec.folder())

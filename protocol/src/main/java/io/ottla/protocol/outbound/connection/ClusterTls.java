@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocketFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.Option;
@@ -92,6 +93,11 @@ public final class ClusterTls extends Setup implements SSLEngineProvider {
     /** The node's certificate and the CAs that it trusts. */
     public UsedCertificates certificates() {
         return current.used();
+    }
+
+    /** Makes client sockets that show the node's certificate. */
+    public SSLSocketFactory sockets() {
+        return current.context().getSocketFactory();
     }
 
     /** The TLS of the internal listener. Ask again for each connection. */

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ottla cluster certificates}. */
 @Command(name = "certificates", description = "Create the cluster's CA, if needed, and a certificate for each node.")
 final class ClusterCertificatesCommand implements Callable<Integer> {
-    static final String DEFAULT_DIR = "ottla-certificates";
+    private static final String DEFAULT_DIR = "ottla-certificates";
 
     private final Console console;
 

@@ -15,7 +15,7 @@ public final class ClusterCommand extends CommandGroup {
                 .addSubcommand(new ClusterQuorumCommand(console))
                 .addSubcommand(new ClusterRecoverCommand(console))
                 .addSubcommand(new ClusterCertificatesCommand(console))
-                .addSubcommand(new ClusterInviteCommand(console))
+                .addSubcommand(new ClusterKeyCommand(console))
                 .addSubcommand(new ClusterSecretCommand(console))
                 .addSubcommand(new ClusterLevelCommand(console))
                 .addSubcommand(new ClusterBalanceCommand(console))

@@ -62,7 +62,7 @@ public final class FailureMessages {
     private static Optional<String> ofSecurity(Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
             String reason = oneLine(Objects.requireNonNullElse(cause.getCause(), cause));
-            return Optional.of("the TLS handshake failed (" + reason + "); " + TRUST_ADVICE);
+            return Optional.of("the TLS handshake failed (" + reason + "); " + adviceOnTls(reason));
         }
         if (cause instanceof UnsupportedSaslMechanismException || cause instanceof IllegalSaslStateException) {
             return Optional.of("the listener does not accept this kind of login (" + oneLine(cause)
@@ -80,6 +80,13 @@ public final class FailureMessages {
                     "ACLs are switched off; start the nodes with authorizer.class.name=" + STANDARD_AUTHORIZER);
         }
         return Optional.empty();
+    }
+
+    /** The remedy for a failed handshake with this reason, which the JDK has worded. */
+    public static String adviceOnTls(String reason) {
+        return reason.contains("No subject alternative") || reason.contains("No name matching")
+                ? "the node's certificate lacks this name: use one that it has, or add it (ottla.ssl.hosts with --secure)"
+                : TRUST_ADVICE;
     }
 
     /** What lies under the wrappers that futures and client constructors add. */

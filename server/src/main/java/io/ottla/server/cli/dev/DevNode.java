@@ -48,10 +48,9 @@ final class DevNode {
         this.akka = akka;
         arguments = new ArrayList<>(List.of("start", "--node-id", String.valueOf(number), "--data", data.toString()));
         arguments.addAll(List.of("--kafka", kafka.toString(), "--http", http.toString()));
-        arguments.addAll(security.map(on -> on.users().firstUserArguments()).orElse(List.of()));
         arguments.addAll(List.of("--akka", akka.toString(), "--join", join));
-        Map<String, String> all = new HashMap<>(
-                security.map(on -> on.settings(number, kafka, settings)).orElse(settings));
+        Map<String, String> all =
+                new HashMap<>(security.map(on -> on.settings(settings)).orElse(settings));
         // Nobody else is coming: the first member of a group need not wait for others.
         all.putIfAbsent("group.initial.rebalance.delay.ms", "0");
         all.putIfAbsent(NodeThreads.FOLLOW_CORES, "false");

@@ -57,7 +57,7 @@ final class DevNodes {
         List<DevNode> nodes = describe(count, flags, security);
         if (security.isPresent()) {
             nodes.forEach(DevNode::requireFreePorts);
-            security.get().createFiles(count);
+            security.get().createFiles();
         }
         return new DevNodes(out, nodes, security).run();
     }

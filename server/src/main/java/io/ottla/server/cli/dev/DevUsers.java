@@ -1,8 +1,8 @@
 package io.ottla.server.cli.dev;
 
-import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.admin.access.Users;
 import io.ottla.server.address.HostAndPort;
+import io.ottla.server.certificates.ClusterKey;
 import io.ottla.server.certificates.PemFiles;
 import io.ottla.server.cli.command.Await;
 import io.ottla.server.cli.command.CommandFailure;
@@ -10,6 +10,7 @@ import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.Launcher;
 import io.ottla.server.cli.options.ClientSecurity;
 import io.ottla.server.cli.options.Passwords;
+import io.ottla.server.options.SecureDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /** The users of {@code dev --secure}, with their password files and client properties. */
 final class DevUsers {
-    static final String ADMIN = "admin";
+    private static final String ADMIN = SecureDefaults.ADMINISTRATOR;
     private static final String ALICE = "alice";
     private static final String CONNECT = "connect";
 
@@ -45,25 +46,16 @@ final class DevUsers {
         return Files.exists(passwordFile(ADMIN));
     }
 
-    void createPasswords() {
+    /** Creates what is missing of the passwords and the cluster key, and the CA's certificate for clients. */
+    void create(Path key) {
         for (String user : List.of(ALICE, CONNECT, ADMIN)) {
             if (!Files.exists(passwordFile(user))) {
                 write(user + ".password", UUID.randomUUID() + "\n");
             }
         }
-    }
-
-    FirstUser first() {
-        return FirstUser.of(ADMIN, password(ADMIN));
-    }
-
-    /** The options of {@code start} that name the first user. */
-    List<String> firstUserArguments() {
-        return List.of(
-                "--first-user",
-                ADMIN,
-                "--first-user-password-file",
-                passwordFile(ADMIN).toString());
+        write(
+                "ca.pem",
+                ClusterKey.readOrCreate(key, password(ADMIN)).authority().trusted());
     }
 
     /** The settings with which Connect workers log in. Their user has no right on the cluster itself. */

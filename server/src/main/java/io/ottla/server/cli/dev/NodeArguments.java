@@ -6,6 +6,7 @@ import io.ottla.server.cli.options.KeyValues;
 import io.ottla.server.options.JoinOptions;
 import io.ottla.server.options.NodeFlags;
 import io.ottla.server.options.PartSettings;
+import io.ottla.server.options.SecureDefaults;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -57,6 +58,11 @@ final class NodeArguments {
                     "Confirms that this log directory is a new disk and that its old logs are lost. May be repeated.")
     private List<String> replacedLogDirs = List.of();
 
+    @Option(
+            names = "--insecure",
+            description = "Allow ports that other machines can use without a login, and nodes that join without proof.")
+    private boolean insecure;
+
     @Mixin
     private JoinArguments join;
 
@@ -72,6 +78,9 @@ final class NodeArguments {
         settings.putAll(join.settings());
         if (!replacedLogDirs.isEmpty()) {
             settings.put(NodeFlags.REPLACED_LOG_DIRS, String.join(",", replacedLogDirs));
+        }
+        if (insecure) {
+            settings.put(SecureDefaults.INSECURE, "true");
         }
         if (roles != null) {
             settings.put(PartSettings.ROLES, roles);

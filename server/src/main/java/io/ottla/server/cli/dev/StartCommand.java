@@ -11,8 +11,10 @@ import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.Passwords;
 import io.ottla.server.cli.options.Profiles;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.options.NodeFlags;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.OptionMerge;
+import io.ottla.server.options.SecureDefaults;
 import io.ottla.server.options.SettingsFile;
 import java.nio.file.Path;
 import java.util.Map;
@@ -37,6 +39,13 @@ public final class StartCommand implements Callable<Integer> {
     private @Nullable Path config;
 
     @Option(
+            names = "--secure",
+            paramLabel = "FILE",
+            description =
+                    "Switch on TLS, logins and ACLs, with the file from 'ottla cluster key' that all nodes share.")
+    private @Nullable Path key;
+
+    @Option(
             names = "--first-user",
             paramLabel = "NAME",
             description = "The SCRAM user that a new cluster starts with. Prompts for the password.")
@@ -59,7 +68,9 @@ public final class StartCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Map<String, String> file = config == null ? Map.of() : SettingsFile.read(config);
-        NodeOptions options = OptionMerge.merge(NodeOptions.Mode.START, file, arguments.flags());
+        NodeFlags flags =
+                key == null ? arguments.flags() : arguments.flags().with(SecureDefaults.KEY_FILE, key.toString());
+        NodeOptions options = OptionMerge.merge(NodeOptions.Mode.START, file, flags);
         if (firstUser != null) {
             Users.checkName(firstUser);
             String password = Passwords.fresh(firstUser, PASSWORD_FILE, passwordFile);

@@ -28,10 +28,15 @@ public final class ClientSecurity {
 
     /** Switches TLS on and trusts the certificates in a PEM file. */
     public static void addTrust(Map<String, String> settings, Path certificates) {
+        addTrust(settings, "location", certificates.toAbsolutePath().toString());
+    }
+
+    /** The same with one setting of the trust store. */
+    static void addTrust(Map<String, String> settings, String kind, String value) {
         settings.put(PROTOCOL, usesSasl(settings) ? "SASL_SSL" : "SSL");
         settings.keySet().removeIf(name -> name.startsWith("ssl.truststore."));
         settings.put("ssl.truststore.type", "PEM");
-        settings.put("ssl.truststore.location", certificates.toAbsolutePath().toString());
+        settings.put("ssl.truststore." + kind, value);
     }
 
     /** Switches SASL on, with SCRAM-SHA-512 unless the settings name another password mechanism. */

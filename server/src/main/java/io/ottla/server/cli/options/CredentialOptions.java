@@ -2,9 +2,11 @@ package io.ottla.server.cli.options;
 
 import io.ottla.actors.config.PropertiesSettings;
 import io.ottla.serdes.registry.RegistryCredentials;
+import io.ottla.server.certificates.ClusterKey;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.command.UsageError;
+import io.ottla.server.options.SecureDefaults;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +52,13 @@ public final class CredentialOptions {
 
     @Option(names = "--tls-ca", paramLabel = "FILE", description = "Use TLS and trust the certificates in a PEM file.")
     private @Nullable Path authority;
+
+    @Option(
+            names = "--cluster-key",
+            paramLabel = "FILE",
+            description =
+                    "Use TLS and trust the CA of this cluster key. Without --login, log in with its password as admin.")
+    private @Nullable Path clusterKey;
 
     @Spec
     private @Nullable CommandSpec command;
@@ -153,6 +162,7 @@ public final class CredentialOptions {
         }
         addFile(arguments, "--login-password-file", passwordFile);
         addFile(arguments, "--tls-ca", authority);
+        addFile(arguments, "--cluster-key", clusterKey);
         return arguments;
     }
 
@@ -191,6 +201,9 @@ public final class CredentialOptions {
         // The JDK takes its store types in any case, but Kafka's clients know PEM in capitals only.
         all.replaceAll(
                 (name, value) -> name.endsWith("store.type") && value.strip().equalsIgnoreCase("PEM") ? "PEM" : value);
+        if (clusterKey != null) {
+            useKey(all, clusterKey);
+        }
         if (authority != null) {
             if (!Files.isReadable(authority)) {
                 throw new CommandFailure("--tls-ca " + authority + " does not exist or is not readable");
@@ -205,6 +218,21 @@ public final class CredentialOptions {
             Optional.ofNullable(all.get(ClientSecurity.JAAS)).ifPresent(ClientSecurity::loginOptions);
         }
         return all;
+    }
+
+    /** The settings get the CA's certificate and not the file's name, so a profile can go to a machine without the key. */
+    private void useKey(Map<String, String> all, Path file) {
+        ClusterKey key;
+        try {
+            key = ClusterKey.read(file);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailure(String.valueOf(e.getMessage()), e);
+        }
+        ClientSecurity.addTrust(all, "certificates", key.authority().trusted());
+        key.password().filter(password -> login == null).ifPresent(password -> {
+            ClientSecurity.addLogin(all, SecureDefaults.ADMINISTRATOR, password);
+            RegistryAccess.replaceLogin(all);
+        });
     }
 
     private Map<String, String> readFiles() {

@@ -14,7 +14,7 @@ final class HttpFailures {
     static String unanswered(String service, String url, Throwable cause) {
         String advice = "";
         if (cause instanceof SSLException) {
-            advice = "; if the port uses TLS, " + FailureMessages.TRUST_ADVICE;
+            advice = "; " + FailureMessages.adviceOnTls(String.valueOf(cause.getMessage()));
         } else if (url.startsWith("http:") && !(cause instanceof HttpTimeoutException)) {
             advice = "; if the port uses TLS, use https:// and " + FailureMessages.TRUST_ADVICE;
         }

@@ -39,10 +39,8 @@ class ClusterCertificatesCommandTest {
     @Test
     void createsNothingFromBadInput() {
         assertThat(certificates("a", "b:9092")).isEqualTo(1);
-        assertThat(cli.execute("cluster", "invite", "a", "--dir", dir.toString(), "--listen", "127.0.0.1:0"))
-                .isEqualTo(1);
 
-        assertThat(cli.err()).contains("not a host", "cannot read the CA");
+        assertThat(cli.err()).contains("not a host");
         assertThat(dir).isEmptyDirectory();
     }
 

@@ -47,14 +47,12 @@ class SecureCommandsTest {
     void connectorsHaveAUserWithoutRightsOnTheCluster() {
         DevSecurity security = new DevSecurity(NodeOptions.dev(folder));
         Path password = folder.resolve("security/connect.password");
-        assertThat(security.settings(1, node.kafka(), Map.of()))
-                .containsEntry("ottla.connect.password.file", password.toString());
-        assertThat(security.settings(1, node.kafka(), Map.of("ottla.connect.config", "worker.properties")))
+        assertThat(security.settings(Map.of())).containsEntry("ottla.connect.password.file", password.toString());
+        assertThat(security.settings(Map.of("ottla.connect.config", "worker.properties")))
                 .doesNotContainKey("ottla.connect.password.file");
-        assertThat(security.settings(1, node.kafka(), Map.of("ottla.roles", "broker, http")))
+        assertThat(security.settings(Map.of("ottla.roles", "broker, http")))
                 .doesNotContainKeys("ottla.connect.user", "ottla.connect.password.file");
-        assertThat(security.settings(1, node.kafka(), Map.of("ottla.roles", "broker, connect")))
-                .containsKey("ottla.connect.user");
+        assertThat(security.settings(Map.of("ottla.roles", "broker, connect"))).containsKey("ottla.connect.user");
         run(0, "topic create from-connector" + login("connect", password));
         assertThat(run(1, "user list" + login("connect", password))).contains("access denied");
     }
@@ -179,7 +177,7 @@ class SecureCommandsTest {
         assertThat(other.resolve("new")).doesNotExist();
 
         Files.createDirectory(other.resolve("quorum"));
-        assertThatThrownBy(() -> new DevSecurity(NodeOptions.dev(other)).createFiles(1))
+        assertThatThrownBy(() -> new DevSecurity(NodeOptions.dev(other)).createFiles())
                 .hasMessageContaining("without --secure");
         assertThat(other.resolve("security")).doesNotExist();
     }

@@ -1,0 +1,177 @@
+package io.ottla.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.ottla.actors.metadata.security.FirstUser;
+import io.ottla.server.Node;
+import io.ottla.server.address.HostAndPort;
+import io.ottla.server.lifecycle.StartFailure;
+import io.ottla.server.options.JoinOptions;
+import io.ottla.server.options.NodeOptions;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that share a cluster key, and those that do not fit them. */
+@Tag("nodes")
+@Tag("part:security")
+class ClusterKeyTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final String KEY = "ottla.cluster.key.file";
+    private static final Map<String, String> LOGINS =
+            Map.of("listeners", "SASL_PLAINTEXT://127.0.0.1:0", "sasl.enabled.mechanisms", "SCRAM-SHA-512");
+
+    @TempDir
+    Path root;
+
+    private final List<Node> nodes = new ArrayList<>();
+
+    @BeforeEach
+    void useOwnProfiles() {
+        System.setProperty("ottla.config.home", root.toString());
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.forEach(Node::kill);
+        System.clearProperty("ottla.config.home");
+    }
+
+    @Test
+    void oneFileSecuresAllPortsAndGivesClientsTheirProfiles() throws Exception {
+        Path key = key("cluster.key");
+        Node first = start(options("1", Map.of(KEY, key.toString())));
+        Node second = start(joining(first, "2", Map.of(KEY, key.toString())));
+        String addresses = " -b " + second.kafka() + " --url " + second.httpUrl();
+        Path password = Files.writeString(root.resolve("password"), "only-for-alice");
+
+        CapturedCli.expect(0, "profile add admin --cluster-key " + key + addresses);
+        CapturedCli.expect(
+                0,
+                "profile add alice --login alice --login-password-file " + password + " --cluster-key " + key
+                        + addresses);
+        Files.move(key, root.resolve("away"));
+
+        assertThat(root.resolve("ottla/profiles/alice.properties")).content().doesNotContain("PRIVATE", "admin");
+        CapturedCli.expect(0, "topic create orders --replication-factor 2 --profile admin");
+        CapturedCli.expect(0, "user add alice --password-file " + password + " --profile admin");
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(CapturedCli.expect(1, "topic delete orders --yes --profile alice"))
+                    .contains("access denied");
+            CapturedCli.expect(0, "schema list --profile admin");
+        });
+        String trust = " --tls-ca " + root.resolve("1/certificates/ca.pem");
+        assertThat(CapturedCli.expect(1, "topic list -b " + first.kafka())).contains("may require TLS");
+        assertThat(CapturedCli.expect(1, "topic list -b " + first.kafka() + trust))
+                .contains("requires a login");
+        assertThat(CapturedCli.expect(1, "schema list --registry " + first.httpUrl() + trust))
+                .contains("--login");
+    }
+
+    @Test
+    void aNodeWithAnotherKeyOrNoneIsRefusedWithItsCause() {
+        Node secured = start(options("1", Map.of(KEY, key("cluster.key").toString())));
+
+        assertRefused(joining(secured, "2", Map.of(KEY, key("other.key").toString())), "has another cluster key");
+        assertRefused(joining(secured, "3", Map.of()), "is secured, and this node is not");
+    }
+
+    @Test
+    void aSecuredNodeJoinsNoOpenOne() {
+        Node open = start(options("1", Map.of()));
+
+        assertRefused(joining(open, "2", Map.of(KEY, key("cluster.key").toString())), "is not secured");
+    }
+
+    @Test
+    void aNodeWithLoginsAdmitsNoNodeThatCannotProveItself() {
+        Node withLogins = start(options("1", LOGINS).withFirstUser(FirstUser.of("admin", "secret")));
+
+        assertRefused(joining(withLogins, "2", Map.of()), "is secured, and this node is not");
+        assertRefused(joining(withLogins, "3", Map.of(KEY, key("own.key").toString())), "does not accept");
+    }
+
+    @Test
+    void aNodeThatHasHadPeersGetsNoLoginsWithoutProof() {
+        Node first = start(options("1", Map.of()));
+        start(joining(first, "2", Map.of()));
+        await().atMost(PATIENCE).until(() -> Files.exists(root.resolve("1/quorum/members.json")));
+        nodes.forEach(Node::kill);
+
+        assertThatThrownBy(() -> start(options("1", LOGINS))).hasMessageContaining("anybody could join");
+    }
+
+    @Test
+    void anOpenClusterIsSecuredWithItsData() {
+        Node open = start(options("1", Map.of()));
+        CapturedCli.expect(0, "topic create orders -b " + open.kafka());
+        open.close();
+        Path key = key("cluster.key");
+
+        Node secured = start(options("1", Map.of(KEY, key.toString())));
+
+        assertThat(CapturedCli.expect(0, "topic list --cluster-key " + key + " -b " + secured.kafka()))
+                .contains("orders");
+    }
+
+    @Test
+    void aRefusedStartCreatesNothing() {
+        String start = "start --data " + root.resolve("new") + " --akka 127.0.0.1:0 --http 127.0.0.1:0 --check";
+
+        assertThat(CapturedCli.expect(2, start + " --kafka 0.0.0.0:0")).contains("--secure FILE", "--insecure");
+        assertThat(CapturedCli.expect(2, start + " --secure " + root.resolve("absent")))
+                .contains("does not exist");
+        CapturedCli.expect(0, start + " --kafka 0.0.0.0:0 --insecure");
+        CapturedCli.expect(0, start + " --kafka 0.0.0.0:0 --advertise node1 --secure " + key("cluster.key"));
+        assertThatThrownBy(() ->
+                        start(options("new", Map.of(KEY, root.resolve("absent").toString()))))
+                .hasMessageContaining("does not exist");
+        assertThat(root.resolve("new")).doesNotExist();
+    }
+
+    private void assertRefused(NodeOptions options, String cause) {
+        assertThatThrownBy(() -> start(options))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining(cause);
+        assertThat(options.dataDir().resolve("quorum/meta.properties"))
+                .as("written on admission")
+                .doesNotExist();
+    }
+
+    private Path key(String name) {
+        Path file = root.resolve(name);
+        assertThat(CapturedCli.run(0, "cluster key " + file).out())
+                .contains("BEGIN CERTIFICATE")
+                .doesNotContain("KEY");
+        return file;
+    }
+
+    private NodeOptions options(String folder, Map<String, String> settings) {
+        Map<String, String> all = new HashMap<>(settings);
+        all.put("ottla.roles", "broker,registry");
+        return NodeOptions.dev(root.resolve(folder)).onFreePorts().withSettings(all);
+    }
+
+    private NodeOptions joining(Node member, String folder, Map<String, String> settings) {
+        List<HostAndPort> join = List.of(member.akka());
+        return options(folder, settings).withJoin(new JoinOptions(join, Optional.empty(), Optional.empty()));
+    }
+
+    private Node start(NodeOptions options) {
+        Node node = Node.start(options);
+        nodes.add(node);
+        return node;
+    }
+}
