@@ -144,6 +144,7 @@ class LevelsTest {
             case CONTRACTS -> "[data contracts](data-contracts.md)";
             case LINK_WATCH ->
                 "a link's [accepted losses](reference/links.md#after-a-promote), skipped gaps and deadlines of promotes";
+            case SIGNED_CONNECTORS -> "[signed connectors](security/http.md#connectors)";
             case REPLICATED_DEFAULTS -> "[three replicas by default](durability.md#replicas), two of them in sync";
             case DURABLE_ELIGIBILITY ->
                 "[two of three nodes serve](durability.md#after-a-power-failure) after a power failure";

@@ -4,15 +4,13 @@ import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.HostSettings;
 import io.ottla.connect.ipc.Beans;
 import io.ottla.connect.ipc.Message;
-import io.ottla.connect.state.ConfigRecords;
-import io.ottla.connect.state.Entry;
 import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.StatusState;
-import io.ottla.connect.state.StoredConnector;
 import io.ottla.connect.state.Unit;
 import io.ottla.parts.worker.Pipe;
 import io.ottla.web.endpoint.HttpError;
+import io.ottla.web.endpoint.Rights;
 import io.ottla.web.peer.NodeKey;
 import java.net.URI;
 import java.util.Collection;
@@ -26,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -44,6 +43,7 @@ public final class ConnectNode implements AutoCloseable {
     private final Host host;
     private final NamedCluster cluster;
     private final ConnectorOwners owners;
+    private final Signing signing;
     private final StoreClients storeClients;
     private final LogLevels levels = new LogLevels();
     private final InstalledPlugins plugins;
@@ -72,6 +72,7 @@ public final class ConnectNode implements AutoCloseable {
      * @param clients the node's clients, which give the logins of connectors' owners
      * @param key the cluster's key
      * @param cutOff whether a broker goes on leading that this node cannot reach
+     * @param hasUser whether the cluster has a SCRAM user of this name
      */
     public record Host(
             String clusterId,
@@ -82,7 +83,21 @@ public final class ConnectNode implements AutoCloseable {
             Function<List<String>, Standby> standby,
             ClusterClients clients,
             Supplier<NodeKey> key,
-            BooleanSupplier cutOff) {}
+            BooleanSupplier cutOff,
+            Predicate<String> hasUser,
+            SignedTopics signedTopics) {}
+
+    /** What the cluster's metadata says of config topics. No method blocks. */
+    public interface SignedTopics {
+        /** Whether every node checks signatures, and this node's metadata is current. */
+        boolean maySign();
+
+        /** Whether the connectors of this topic must have signatures. */
+        boolean isSigned(String topic);
+
+        /** Makes it so. The request may be lost. */
+        void markSigned(String topic);
+    }
 
     /** Creates an inactive Connect. */
     public ConnectNode(ConnectSettings settings, Host host) {
@@ -91,6 +106,9 @@ public final class ConnectNode implements AutoCloseable {
         cluster = new NamedCluster(settings.namesCluster(), host.clusterId());
         storeClients = new StoreClients(settings, this::resolveInWorker);
         owners = new ConnectorOwners(settings, host.clients(), host.key());
+        ConfigSignatures signatures = new ConfigSignatures(owners, host.key(), host.hasUser());
+        signing = new Signing(
+                signatures, new Admission(signatures), host.signedTopics(), settings.configTopic(), cluster::isForeign);
         plugins = new InstalledPlugins(settings.pluginPath());
     }
 
@@ -181,26 +199,21 @@ public final class ConnectNode implements AutoCloseable {
         }
     }
 
-    /** Signs the owners of all connectors with the cluster's current key. Blocks, and throws as {@link #activate} does. */
-    public void signOwnersAgain() {
-        if (!owners.areEnabled()
-                || !settings.isSetUp()
-                || !(activating || isUsed())
-                || standby().mirrored()) {
-            return;
-        }
-        InternalTopics topics = activate().internalTopics();
-        for (StoredConnector connector : topics.currentConfigs().connectors()) {
-            if (!withOwnerSignedAgain(connector).isEmpty()) {
-                topics.change(
-                        connector.name(),
-                        latest -> latest.map(this::withOwnerSignedAgain).orElse(List.of()));
-            }
+    /** Signs all connectors with the cluster's current key. Blocks, and throws as {@link #activate} does. */
+    public void signAgain() {
+        boolean elsewhere = cluster.isKnown() && cluster.isForeign();
+        if (!elsewhere
+                && settings.isSetUp()
+                && (activating || isUsed())
+                && !standby().mirrored()) {
+            signing.signAll(activate().internalTopics(), false);
         }
     }
 
-    private List<Entry> withOwnerSignedAgain(StoredConnector connector) {
-        return ConfigRecords.signedAgain(connector, config -> owners.signedAgain(connector.name(), config));
+    /** The configuration to store for a caller, with its owner and its signature. */
+    public Map<String, String> submitted(Rights caller, String name, Map<String, String> config) {
+        Map<String, String> owned = owners.ownedBy(caller, name, config);
+        return cluster.isForeign() ? owned : signing.signatures().submitted(caller.principal(), name, owned);
     }
 
     /** Why Connect cannot run connectors at present. Does not block. */
@@ -238,6 +251,7 @@ public final class ConnectNode implements AutoCloseable {
                             shared ? settings.jvmOptions() : settings.isolatedJvmOptions(), start, this::receive),
                     levels,
                     owners,
+                    signing.admission(),
                     settings.isExactlyOnce());
             workers = existing;
             jobs.every(RETRY_MS, "supervision", existing::supervise);
@@ -360,6 +374,7 @@ public final class ConnectNode implements AutoCloseable {
         try {
             InternalTopics internalTopics = new InternalTopics(settings, attempt, name());
             internalTopics.load(attempt, levels);
+            signing.checkIfSigned(internalTopics);
             join(internalTopics, attempt);
         } catch (RuntimeException e) {
             attempt.close();
@@ -378,7 +393,8 @@ public final class ConnectNode implements AutoCloseable {
     private synchronized void join(InternalTopics internalTopics, ClusterClients opened) {
         Abilities abilities = new Abilities(
                 plugins, new HostSettings(settings.start(workerDefaults()).properties()), host.cutOff());
-        Coordinator joined = new Coordinator(settings, name(), internalTopics, workers(), abilities, this::standby);
+        Coordinator joined =
+                new Coordinator(settings, name(), internalTopics, workers(), abilities, this::standby, signing);
         clients = opened;
         coordinator = joined;
         joined.start();

@@ -33,6 +33,9 @@ public final class ConnectSettingGroup {
     /** The placement topic of a cluster with default settings. */
     public static final String DEFAULT_PLACEMENT_TOPIC = "_ottla-connect-configs-placement";
 
+    /** The topic with the connectors' settings, unless the settings name another. */
+    public static final String DEFAULT_CONFIG_TOPIC = "_ottla-connect-configs";
+
     static final String PLUGIN_FOLDER = "plugins";
 
     private ConnectSettingGroup() {}

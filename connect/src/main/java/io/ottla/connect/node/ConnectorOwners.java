@@ -39,9 +39,10 @@ public final class ConnectorOwners {
         return config;
     }
 
-    /** Whether connectors on this node can have owners. */
-    boolean areEnabled() {
-        return enabled;
+    /** The owner that this cluster has signed into the stored configuration. */
+    Optional<String> ownerOf(String name, Map<String, String> stored) {
+        return Optional.ofNullable(stored.get(OwnerLogin.OWNER))
+                .flatMap(signed -> key.get().verifiedName(signed, signedContent(name, OwnerLogin.strip(stored))));
     }
 
     /** The stored configuration with its owner signed by the current key; empty if it is so already, or has no valid owner. */
@@ -49,8 +50,7 @@ public final class ConnectorOwners {
         Map<String, String> config = OwnerLogin.strip(stored);
         String content = signedContent(name, config);
         NodeKey current = key.get();
-        Optional<String> signature = Optional.ofNullable(stored.get(OwnerLogin.OWNER))
-                .flatMap(signed -> current.verifiedName(signed, content))
+        Optional<String> signature = ownerOf(name, stored)
                 .map(owner -> current.signedName(owner, content))
                 .filter(signed -> !signed.equals(stored.get(OwnerLogin.OWNER)));
         return signature.map(signed -> {
@@ -61,21 +61,16 @@ public final class ConnectorOwners {
 
     /** Whether the stored configuration names an owner that this cluster has not signed, as one that a link has copied does. */
     public boolean hasForeignOwner(String name, Map<String, String> stored) {
-        String signed = stored.get(OwnerLogin.OWNER);
         return enabled
-                && signed != null
-                && key.get()
-                        .verifiedName(signed, signedContent(name, OwnerLogin.strip(stored)))
-                        .isEmpty();
+                && stored.get(OwnerLogin.OWNER) != null
+                && ownerOf(name, stored).isEmpty();
     }
 
     /** The configuration for a worker. An owner with a wrong signature stays in it, which fails the connector. */
     Map<String, String> withLogin(String name, Map<String, String> stored) {
         Map<String, String> config = OwnerLogin.strip(stored);
-        String signed = stored.get(OwnerLogin.OWNER);
-        if (enabled && signed != null) {
-            key.get()
-                    .verifiedName(signed, signedContent(name, config))
+        if (enabled && stored.get(OwnerLogin.OWNER) != null) {
+            ownerOf(name, stored)
                     .ifPresentOrElse(owner -> login(owner).addTo(config), () -> config.put(OwnerLogin.OWNER, ""));
         }
         return config;
@@ -103,7 +98,7 @@ public final class ConnectorOwners {
     }
 
     /** The signature fits no other connector and no other settings. Stored signatures depend on this format. */
-    private static String signedContent(String name, Map<String, String> config) {
+    static String signedContent(String name, Map<String, String> config) {
         StringBuilder content = new StringBuilder("connector").append(withLength(name));
         new TreeMap<>(config).forEach((setting, value) -> {
             if (value != null) {

@@ -54,12 +54,14 @@ public final class Coordinator {
     private final KeptPlugins keptPlugins;
     private final LocalFailures localFailures;
     private final Supplier<Standby> standby;
+    private final Signing signing;
     private final Periodic jobs = new Periodic();
     private final ExecutorService events = Threads.pool("connect-events", 4, 10_000);
     private volatile long lastRoundMs = Threads.nowMs();
     private volatile long leaseEndMs = Threads.nowMs();
     private volatile GenerationGate.Outlook outlook = new GenerationGate.Outlook(-1, Set.of());
     private volatile Set<String> lacking = Set.of();
+    private volatile Map<Unit, String> refused = Map.of();
     private Map<String, Long> seenRestarts = Map.of();
     private long caughtUpNanos = System.nanoTime();
 
@@ -69,7 +71,9 @@ public final class Coordinator {
             InternalTopics internalTopics,
             Workers workers,
             Abilities abilities,
-            Supplier<Standby> standby) {
+            Supplier<Standby> standby,
+            Signing signing) {
+        this.signing = signing;
         this.abilities = abilities;
         this.standby = standby;
         this.settings = settings;
@@ -83,7 +87,7 @@ public final class Coordinator {
                 && !abilities.plugins().type(connector.config()).equals("sink");
         // A node may need a session to learn of new tasks, and another to say that its former ones have ended.
         gate = new GenerationGate(settings.stopTimeoutMs() + 2L * settings.sessionTimeoutMs());
-        generations = new TaskGenerations(internalTopics, workers, transactional);
+        generations = new TaskGenerations(internalTopics, workers, signing.signatures(), transactional);
     }
 
     /** The internal topics. */
@@ -99,6 +103,7 @@ public final class Coordinator {
     void start() {
         findLacking();
         jobs.every(ROUND_MS, "abilities", this::findLacking);
+        jobs.every(ROUND_MS, "signing", () -> signing.tend(internalTopics));
         jobs.every(ROUND_MS, "placement", this::round);
         jobs.every(ROUND_MS / 2, "assignment", this::assign);
         jobs.every(ROUND_MS / 2, "stalls", this::judge);
@@ -219,6 +224,7 @@ public final class Coordinator {
             internalTopics.write(() -> internalTopics.configs().connectors().stream()
                     .flatMap(connector -> ConfigRecords.withoutOutdatedTasks(connector).stream())
                     .toList());
+            signing.signAll(internalTopics, true);
             internalTopics.writePlacement(List.of(Placement.start()));
         }
         return waited;
@@ -236,10 +242,12 @@ public final class Coordinator {
         outlook = gate.advance(
                 stored, workers.reports().keySet(), internalTopics.placement().outlooks(), Threads.nowMs());
         List<StoredConnector> connectors = suspended ? List.of() : stored;
+        refused = signing.admission().refusals(connectors);
         List<Assignment> next = connectors.stream()
                 .filter(connector -> !lacking.contains(connector.name())
                         || !internalTopics.placement().runsElsewhere(connector.name()))
                 .flatMap(this::assignments)
+                .filter(assignment -> !refused.containsKey(assignment.unit()))
                 .filter(gate::admits)
                 .toList();
         // A lost unit must be abandoned before the new assignments stop it cleanly.
@@ -296,6 +304,11 @@ public final class Coordinator {
                 .failures()
                 .forEach((name, failure) ->
                         local.put(Unit.of(name), new StatusBoard.Local(Status.of(Status.State.FAILED, failure), null)));
+        refused.forEach((unit, why) -> internalTopics
+                .placement()
+                .epoch(unit)
+                .ifPresent(own -> local.put(
+                        unit, new StatusBoard.Local(Status.of(Status.State.FAILED, "It is not run: " + why), null))));
         return local;
     }
 

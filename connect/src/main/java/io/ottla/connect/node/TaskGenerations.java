@@ -27,6 +27,7 @@ public final class TaskGenerations {
 
     private final InternalTopics internalTopics;
     private final Workers workers;
+    private final ConfigSignatures signatures;
     private final Predicate<StoredConnector> transactional;
     private final Map<String, Message.TaskConfigs> generated = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
@@ -34,7 +35,12 @@ public final class TaskGenerations {
     private final ExecutorService pool = Threads.pool("connect-task-generations", 8, 100_000);
     private volatile Map<String, Long> open = Map.of();
 
-    TaskGenerations(InternalTopics internalTopics, Workers workers, Predicate<StoredConnector> transactional) {
+    TaskGenerations(
+            InternalTopics internalTopics,
+            Workers workers,
+            ConfigSignatures signatures,
+            Predicate<StoredConnector> transactional) {
+        this.signatures = signatures;
         this.internalTopics = internalTopics;
         this.workers = workers;
         this.transactional = transactional;
@@ -96,7 +102,7 @@ public final class TaskGenerations {
             Message.TaskConfigs tasks = generated.get(name);
             if (tasks != null) {
                 Function<Optional<StoredConnector>, List<Entry>> records =
-                        latest -> latest.map(now -> ConfigRecords.tasks(now, tasks.version(), tasks.configs()))
+                        latest -> latest.map(now -> signatures.generated(now, tasks.version(), tasks.configs()))
                                 .orElse(List.of());
                 if (!records.apply(internalTopics.currentConfigs().connector(name))
                         .isEmpty()) {

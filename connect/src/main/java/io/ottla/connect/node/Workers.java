@@ -27,6 +27,7 @@ public final class Workers {
     private final Launcher launcher;
     private final LogLevels levels;
     private final ConnectorOwners owners;
+    private final Admission admission;
     private final long isolationDelayMs;
     private final WorkerSlot shared;
     private final WorkerCounters counters = new WorkerCounters();
@@ -42,12 +43,13 @@ public final class Workers {
         WorkerJvm launch(boolean shared);
     }
 
-    Workers(Launcher launcher, LogLevels levels, ConnectorOwners owners, boolean exactlyOnce) {
+    Workers(Launcher launcher, LogLevels levels, ConnectorOwners owners, Admission admission, boolean exactlyOnce) {
         // The other connectors restart first, unless they must wait for the suspect to abort its transaction.
         isolationDelayMs = exactlyOnce ? 0 : HEAD_START_MS;
         this.launcher = launcher;
         this.levels = levels;
         this.owners = owners;
+        this.admission = admission;
         shared = new WorkerSlot(() -> launcher.launch(true), new Backoff(100, 4_000));
     }
 
@@ -56,7 +58,7 @@ public final class Workers {
         // Validation shows the settings to the plugin and to the caller, and needs no login.
         Map<String, String> sent = operation == Message.Operation.VALIDATE || operation == Message.Operation.RESOLVE
                 ? config
-                : owners.withLogin(name, config);
+                : ofStored(name, config);
         WorkerJvm jvm = sharedJvm();
         PipeMessage.Reply reply =
                 jvm.pipe().ask(id -> new Message.Invoke(id, operation, name, sent, ConnectJson.tree(argument)));
@@ -66,6 +68,11 @@ public final class Workers {
                     jvm.failedToStart() ? jvm.exitReason() : reply.body().asText());
         }
         return reply.body();
+    }
+
+    private Map<String, String> ofStored(String name, Map<String, String> config) {
+        admission.require(name, config);
+        return owners.withLogin(name, config);
     }
 
     /** Sets what runs here. On standby, the shared process runs even without units, to take some over quickly. */

@@ -150,6 +150,10 @@ public final class ConnectApi {
         return Caller.isTrusted(request, InetAddress::isLoopbackAddress);
     }
 
+    static boolean mayChange(HttpRequest request, ConnectNode node) {
+        return node.settings().allowsRemoteChanges() || isTrusted(request);
+    }
+
     private Handler internal() {
         return privileged(request -> {
             throw HttpError.of(
@@ -185,7 +189,7 @@ public final class ConnectApi {
             return serve(handler, new Request(call, body, node.get()));
         });
         return call -> {
-            if (!node.get().settings().allowsRemoteChanges() && !isTrusted(call.request())) {
+            if (!mayChange(call.request(), node.get())) {
                 throw HttpError.of(
                         403,
                         "Without authentication only callers on loopback may change connectors;"

@@ -49,7 +49,7 @@ public final class ConnectPart implements Part {
         ConnectService connect = new ConnectService(node);
         node.export(connect);
         NodeTroubles.of(node).add("connectors", connect::troubles);
-        node.peers().onNewKey(connect::signOwnersAgain);
+        node.peers().onNewKey(connect::signAgain);
         node.shared(ApiDescriptions.class, ApiDescriptions::new).add(connect::description);
         Cancellable check = node.system()
                 .scheduler()

@@ -13,6 +13,7 @@ import io.ottla.connect.node.ConnectSettings;
 import io.ottla.connect.state.Standby;
 import io.ottla.connect.state.Status;
 import io.ottla.connect.state.Unit;
+import io.ottla.limits.Capability;
 import io.ottla.parts.NodeMirrors;
 import io.ottla.parts.PartContext;
 import io.ottla.parts.Trouble;
@@ -40,17 +41,22 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
 
     private final PartContext node;
     private final AbstractConfig settings;
+    private final ConnectNode.SignedTopics signedTopics;
     private volatile @Nullable ConnectNode connect;
     private @Nullable Route api;
     private volatile boolean closed;
 
     ConnectService(PartContext node) {
         this.node = node;
+        signedTopics = new Marks(node);
         settings = node.settings(ConnectSettingGroup.GROUP);
     }
 
     /** Joins the Connect cluster if there is one. Sends no request. */
     void activateIfUsed() {
+        if (!closed) {
+            markIfUnused();
+        }
         if (!closed && mayBeUsed()) {
             ConnectNode loaded = connect();
             if (loaded.isOutdated()) {
@@ -58,6 +64,33 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
             } else {
                 loaded.activateIfUsed();
             }
+        }
+    }
+
+    /** A config topic that a client creates later has no connectors from before the signatures. */
+    private void markIfUnused() {
+        String topic = ConnectSettingGroup.isConfigured(settings)
+                ? connect().settings().configTopic()
+                : ConnectSettingGroup.DEFAULT_CONFIG_TOPIC;
+        if (signedTopics.maySign() && !signedTopics.isSigned(topic) && !node.hasTopic(topic)) {
+            signedTopics.markSigned(topic);
+        }
+    }
+
+    private record Marks(PartContext node) implements ConnectNode.SignedTopics {
+        @Override
+        public boolean maySign() {
+            return node.allows(Capability.SIGNED_CONNECTORS) && !node.isStarting();
+        }
+
+        @Override
+        public boolean isSigned(String topic) {
+            return node.isSigned(topic);
+        }
+
+        @Override
+        public void markSigned(String topic) {
+            node.markSigned(topic);
         }
     }
 
@@ -72,9 +105,9 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
     }
 
     /** Follows a replacement of the cluster's secret. Blocks. */
-    void signOwnersAgain() {
+    void signAgain() {
         if (mayBeUsed()) {
-            connect().signOwnersAgain();
+            connect().signAgain();
         }
     }
 
@@ -196,7 +229,9 @@ final class ConnectService implements RouteSource, MultiCollector, AutoCloseable
                             this::standby,
                             node.clients(),
                             () -> node.peers().key(),
-                            () -> !node.facts().lostLeaders().isEmpty()));
+                            () -> !node.facts().lostLeaders().isEmpty(),
+                            node::hasUser,
+                            signedTopics));
             loaded.settings().topicReplicas().forEach(node::keepReplicas);
             node.keepDurable(loaded.settings().configTopic());
             connect = loaded;

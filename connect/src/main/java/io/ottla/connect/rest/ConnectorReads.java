@@ -3,7 +3,6 @@ package io.ottla.connect.rest;
 import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.StoredConnector;
 import io.ottla.web.endpoint.AclResource;
@@ -47,7 +46,7 @@ final class ConnectorReads {
 
     static HttpResponse config(Request request) {
         requireConfigAccess(request);
-        return Responses.ok(OwnerLogin.strip(request.connector().config()));
+        return Responses.ok(request.shown(request.connector().config()));
     }
 
     static HttpResponse status(Request request) {
@@ -58,8 +57,11 @@ final class ConnectorReads {
         requireConfigAccess(request);
         StoredConnector connector = request.connector();
         return Responses.ok(connector.taskUnits().stream()
-                .map(task ->
-                        Map.of("id", task, "config", connector.tasks().configs().get(task.task())))
+                .map(task -> Map.of(
+                        "id",
+                        task,
+                        "config",
+                        request.shown(connector.tasks().configs().get(task.task()))))
                 .toList());
     }
 

@@ -2,6 +2,7 @@ package io.ottla.connect.rest;
 
 import akka.util.ByteString;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.node.ConnectNode;
 import io.ottla.connect.node.InternalTopics;
 import io.ottla.connect.state.ConnectJson;
@@ -13,10 +14,22 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.RequestText;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** A call of the REST API with its body. Its methods may block. */
 record Request(Call call, ByteString body, ConnectNode node) {
+    private static final Set<String> HARMLESS = Set.of(
+            "name",
+            "connector.class",
+            "task.class",
+            "tasks.max",
+            "topic",
+            "topics",
+            "topics.regex",
+            "key.converter",
+            "value.converter");
+
     String name() {
         return call.parameter("connector");
     }
@@ -36,6 +49,15 @@ record Request(Call call, ByteString body, ConnectNode node) {
             throw HttpError.of(400, "The request body must be a JSON object");
         }
         return json;
+    }
+
+    /** Stored settings as this caller may see them. Any value may hold a password, so those who may not change them see few. */
+    Map<String, String> shown(Map<String, String> stored) {
+        Map<String, String> settings = OwnerLogin.strip(stored);
+        if (!ConnectApi.mayChange(call.request(), node)) {
+            settings.replaceAll((name, value) -> HARMLESS.contains(name) ? value : "[hidden]");
+        }
+        return settings;
     }
 
     InternalTopics internalTopics() {

@@ -5,7 +5,6 @@ import akka.http.javadsl.model.HttpResponse;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.ConnectJson;
 import io.ottla.connect.state.NodeName;
 import io.ottla.connect.state.Status;
@@ -33,7 +32,7 @@ final class Responses {
 
     static JsonNode info(Request request, String name, Map<String, String> config, List<Unit> tasks) {
         ObjectNode info = ConnectJson.object().put("name", name);
-        info.set("config", ConnectJson.tree(OwnerLogin.strip(config)));
+        info.set("config", ConnectJson.tree(request.shown(config)));
         info.set("tasks", ConnectJson.tree(tasks));
         return info.put("type", request.node().plugins().type(config));
     }

@@ -3,8 +3,6 @@ package io.ottla.connect.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,11 +15,14 @@ public final class ConfigRecords {
     static final String COMMIT = "commit-";
     static final String FENCING = "tasks-fencing-";
 
+    /** A field of a commit, which Kafka's workers ignore. */
+    static final String SIGNATURE = "ottla.signature";
+
     private ConfigRecords() {}
 
     /** Creates a connector. The empty commit discards tasks that a deleted connector of this name left. */
     public static List<Entry> create(String name, Map<String, String> config, Target target) {
-        return List.of(commit(name, 0), targetState(name, target), properties(Unit.of(name), config));
+        return List.of(withoutTasks(name), targetState(name, target), properties(Unit.of(name), config));
     }
 
     /** Replaces a connector's configuration. */
@@ -29,26 +30,19 @@ public final class ConfigRecords {
         return List.of(properties(Unit.of(name), config));
     }
 
-    /**
-     * Stores a connector and its tasks with new signatures of their owners. Empty if none needs one.
-     *
-     * @param signAgain a configuration with its new signature, if it needs one
-     */
+    /** Stores a connector and its tasks with new signatures. Empty if they are the stored ones. */
     public static List<Entry> signedAgain(
-            StoredConnector connector, Function<Map<String, String>, Optional<Map<String, String>>> signAgain) {
+            StoredConnector connector, Map<String, String> config, StoredConnector.Tasks tasks) {
         String name = connector.name();
-        Optional<Map<String, String>> current = signAgain.apply(connector.config());
-        Optional<Map<String, String>> ofTasks =
-                signAgain.apply(connector.tasks().connectorConfig());
-        if (ofTasks.isEmpty()) {
-            return current.map(config -> update(name, config)).orElse(List.of());
+        if (tasks.configs().isEmpty() || tasks.equals(connector.tasks())) {
+            return config.equals(connector.config()) ? List.of() : update(name, config);
         }
         // Tasks belong to the configuration before their commit. That is an older one until the connector generates new
         // tasks.
-        List<Entry> entries = new ArrayList<>(update(name, ofTasks.get()));
-        entries.addAll(generation(name, connector.tasks().configs()));
-        if (!ofTasks.equals(current)) {
-            entries.addAll(update(name, current.orElse(connector.config())));
+        List<Entry> entries = new ArrayList<>(update(name, tasks.connectorConfig()));
+        entries.addAll(generation(name, tasks.configs(), tasks.signature()));
+        if (!tasks.connectorConfig().equals(config)) {
+            entries.addAll(update(name, config));
         }
         return List.copyOf(entries);
     }
@@ -69,17 +63,19 @@ public final class ConfigRecords {
     /** Pauses, resumes or stops a connector. */
     public static List<Entry> target(String name, Target target) {
         Entry state = targetState(name, target);
-        return target == Target.STOPPED ? List.of(commit(name, 0), state) : List.of(state);
+        return target == Target.STOPPED ? List.of(withoutTasks(name), state) : List.of(state);
     }
 
     /** Commits the tasks that a version of the connector generated. Empty if they are outdated or already stored. */
-    public static List<Entry> tasks(StoredConnector connector, long version, List<Map<String, String>> configs) {
+    public static List<Entry> tasks(
+            StoredConnector connector, long version, List<Map<String, String>> configs, String signature) {
         boolean stored = configs.equals(connector.tasks().configs())
+                && (configs.isEmpty() || signature.equals(connector.tasks().signature()))
                 && connector.config().equals(connector.tasks().connectorConfig());
         if (stored || version != connector.version() || connector.target() == Target.STOPPED) {
             return List.of();
         }
-        return generation(connector.name(), configs);
+        return generation(connector.name(), configs, signature);
     }
 
     /** Ends the tasks that were generated from an earlier configuration. The connector generates new ones when it starts. */
@@ -87,15 +83,16 @@ public final class ConfigRecords {
         return connector.config().equals(connector.tasks().connectorConfig())
                         || connector.tasks().configs().isEmpty()
                 ? List.of()
-                : generation(connector.name(), List.of());
+                : List.of(withoutTasks(connector.name()));
     }
 
-    private static List<Entry> generation(String name, List<Map<String, String>> configs) {
+    private static List<Entry> generation(String name, List<Map<String, String>> configs, String signature) {
         List<Entry> entries = new ArrayList<>();
         for (int task = 0; task < configs.size(); task++) {
             entries.add(properties(new Unit(name, task), configs.get(task)));
         }
-        entries.add(commit(name, configs.size()));
+        entries.add(new Entry(
+                COMMIT + name, ConnectJson.object().put("tasks", configs.size()).put(SIGNATURE, signature)));
         return List.copyOf(entries);
     }
 
@@ -118,8 +115,8 @@ public final class ConfigRecords {
         return new Entry(unit.key(), ConnectJson.tree(Map.of("properties", config)));
     }
 
-    private static Entry commit(String name, int tasks) {
-        return new Entry(COMMIT + name, ConnectJson.object().put("tasks", tasks));
+    private static Entry withoutTasks(String name) {
+        return new Entry(COMMIT + name, ConnectJson.object().put("tasks", 0));
     }
 
     private static Entry targetState(String name, Target target) {

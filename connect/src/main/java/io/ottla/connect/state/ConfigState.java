@@ -33,7 +33,8 @@ public final class ConfigState {
             commit(
                     key.substring(ConfigRecords.COMMIT.length()),
                     offset,
-                    value.path("tasks").asInt());
+                    value.path("tasks").asInt(),
+                    value.path(ConfigRecords.SIGNATURE).asText());
         } else if (key.startsWith(ConfigRecords.FENCING)
                 && value.path("task-count").isIntegralNumber()) {
             fencings.put(
@@ -87,11 +88,12 @@ public final class ConfigState {
             // Compaction can leave a commit in front of the only remaining record of its connector.
             tasks.computeIfPresent(
                     unit.connector(),
-                    (name, early) -> new StoredConnector.Tasks(early.version(), config, early.configs()));
+                    (name, early) ->
+                            new StoredConnector.Tasks(early.version(), config, early.configs(), early.signature()));
         }
     }
 
-    private void commit(String name, long offset, int count) {
+    private void commit(String name, long offset, int count, String signature) {
         Map<Integer, Map<String, String>> written = uncommitted.getOrDefault(name, Map.of());
         uncommitted.remove(name);
         List<Map<String, String>> committed = IntStream.range(0, count).allMatch(written::containsKey)
@@ -101,7 +103,9 @@ public final class ConfigState {
                 : List.of();
         Versioned connector = configs.get(name);
         tasks.put(
-                name, new StoredConnector.Tasks(offset, connector == null ? Map.of() : connector.config(), committed));
+                name,
+                new StoredConnector.Tasks(
+                        offset, connector == null ? Map.of() : connector.config(), committed, signature));
     }
 
     private void delete(String name) {

@@ -24,9 +24,10 @@ public record StoredConnector(
     /** The setting with the time without progress after which the connector's units are stalled. */
     public static final String STALL_MS = "ottla.stall.ms";
 
-    /** One generation of tasks: the offset of its commit, and the connector's configuration at that offset. */
-    public record Tasks(long version, Map<String, String> connectorConfig, List<Map<String, String>> configs) {
-        static final Tasks NONE = new Tasks(-1, Map.of(), List.of());
+    /** One generation of tasks: the offset of its commit, the connector's configuration at that offset, and the commit's signature. */
+    public record Tasks(
+            long version, Map<String, String> connectorConfig, List<Map<String, String>> configs, String signature) {
+        static final Tasks NONE = new Tasks(-1, Map.of(), List.of(), "");
     }
 
     /** The last task count record. */

@@ -41,7 +41,9 @@ class ConnectNodeTest {
                 topics -> Standby.NONE,
                 ClusterClients.anonymous(""),
                 NodeKey::random,
-                () -> false);
+                () -> false,
+                user -> false,
+                null);
         try (ConnectNode node = new ConnectNode(settings(Map.of()), host)) {
             node.activateIfUsed();
             assertThat(node.obstacle()).as("an activation in progress").isEmpty();

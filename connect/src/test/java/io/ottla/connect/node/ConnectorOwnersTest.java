@@ -94,7 +94,8 @@ class ConnectorOwnersTest {
         ConfigState topic = new ConfigState();
         ConfigRecords.update("sink", stored).forEach(entry -> topic.apply(0, entry));
         List<Map<String, String>> tasks = List.of(Map.of("task", "0"), Map.of("task", "1"));
-        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, tasks).forEach(entry -> topic.apply(1, entry));
+        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, tasks, "")
+                .forEach(entry -> topic.apply(1, entry));
         NodeKey next = NodeKey.random();
         key = next.alsoAccepting(List.of(key));
 
@@ -115,7 +116,7 @@ class ConnectorOwnersTest {
     void tasksOfAnOlderConfigurationKeepTheirOwnOwner(boolean changedUnderTheNewKey) {
         ConfigState topic = new ConfigState();
         ConfigRecords.update("sink", stored).forEach(entry -> topic.apply(0, entry));
-        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, List.of(Map.of("task", "0")))
+        ConfigRecords.tasks(topic.connector("sink").orElseThrow(), 0, List.of(Map.of("task", "0")), "")
                 .forEach(entry -> topic.apply(1, entry));
         NodeKey next = NodeKey.random();
         NodeKey both = next.alsoAccepting(List.of(key));
@@ -151,8 +152,8 @@ class ConnectorOwnersTest {
     }
 
     private List<Entry> signAgain(ConfigState topic) {
-        List<Entry> entries = ConfigRecords.signedAgain(
-                topic.connector("sink").orElseThrow(), config -> owners.signedAgain("sink", config));
+        List<Entry> entries = new ConfigSignatures(owners, () -> key, user -> false)
+                .signedAgain(topic.connector("sink").orElseThrow(), false);
         entries.forEach(entry -> topic.apply(3, entry));
         return entries;
     }

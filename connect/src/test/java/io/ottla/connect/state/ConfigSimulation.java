@@ -58,7 +58,7 @@ class ConfigSimulation {
             case 1 -> ConfigRecords.update(NAME, config);
             case 2 -> ConfigRecords.target(NAME, Target.values()[random.nextInt(3)]);
             case 3 -> ConfigRecords.fenced(now, now.tasks().version());
-            default -> ConfigRecords.tasks(now, now.version(), Collections.nCopies(random.nextInt(4), config));
+            default -> ConfigRecords.tasks(now, now.version(), Collections.nCopies(random.nextInt(4), config), "");
         };
     }
 

@@ -59,7 +59,7 @@ class GenerationGateTest {
                 Map.of(),
                 0,
                 Target.STARTED,
-                new StoredConnector.Tasks(generation, Map.of(), List.of(Map.of(), Map.of())),
+                new StoredConnector.Tasks(generation, Map.of(), List.of(Map.of(), Map.of()), ""),
                 StoredConnector.Fencing.NONE,
                 2));
     }

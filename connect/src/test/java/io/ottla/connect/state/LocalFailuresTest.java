@@ -15,7 +15,7 @@ class LocalFailuresTest {
             Map.of(),
             0,
             Target.STARTED,
-            new StoredConnector.Tasks(1, Map.of(), List.of(Map.of(), Map.of(), Map.of())),
+            new StoredConnector.Tasks(1, Map.of(), List.of(Map.of(), Map.of(), Map.of()), ""),
             StoredConnector.Fencing.NONE,
             3);
 

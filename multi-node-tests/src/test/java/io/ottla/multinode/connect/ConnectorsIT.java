@@ -14,6 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -270,6 +273,30 @@ class ConnectorsIT {
                         .toString())
                 .contains("${file:")
                 .doesNotContain("hidden-name");
+    }
+
+    @Test
+    void hidesSettingsFromCallersWhoMayNotChangeThem(@TempDir Path dir) throws IOException {
+        FileCopy copy = new FileCopy(NODE.bootstrap(), "masked", Files.writeString(dir.resolve("in"), "a\n"));
+        api.create("masked", copy.source("database.password=hunter2"));
+        api.awaitHealthy("masked");
+
+        for (String path : List.of("?expand=info", "/masked", "/masked/config", "/masked/tasks")) {
+            String url = "http://" + api.id() + "/connectors" + path;
+            assertThat(read(url, "http://localhost")).contains("hunter2");
+            assertThat(read(url, "https://elsewhere.example"))
+                    .contains("FileStreamSource")
+                    .doesNotContain("hunter2");
+        }
+    }
+
+    private static String read(String url, String origin) {
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(url)).header("Origin", origin).build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, BodyHandlers.ofString())
+                .join()
+                .body();
     }
 
     @Test

@@ -65,6 +65,8 @@ public enum Capability {
     /** The backup: copies of topics, kept tombstones, loads onto the disks, and saved users, settings and links. */
     BACKUP(5),
 
+    /** Connect runs only signed configurations. Older versions sign none. */
+    SIGNED_CONNECTORS(6),
     /** Topics have three replicas by default, and two of them must be in sync. Older versions would count one as enough. */
     REPLICATED_DEFAULTS(6),
     /** A replica that forced each record stays eligible through a crash. Older versions do not say what they have forced. */

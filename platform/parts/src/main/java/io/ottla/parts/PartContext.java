@@ -92,6 +92,15 @@ public interface PartContext {
     /** Gives a topic of the part {@code flush.messages=1}, unless it has a value of its own. Does not block. */
     void keepDurable(String topic);
 
+    /** Whether the cluster has a SCRAM user of this name. */
+    boolean hasUser(String name);
+
+    /** Whether the records of this topic count only with a signature by the cluster's secret. No client can change that. */
+    boolean isSigned(String topic);
+
+    /** Makes that so for good. Does not block, and the request may be lost. */
+    void markSigned(String topic);
+
     /** The links and mirrors that this node knows. */
     NodeMirrors mirrors();
 

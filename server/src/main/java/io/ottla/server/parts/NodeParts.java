@@ -4,7 +4,10 @@ import akka.actor.typed.ActorSystem;
 import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
+import io.ottla.actors.controller.Controller.ConfigChange;
+import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.Recoveries;
+import io.ottla.actors.metadata.SignedTopics;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
@@ -38,6 +41,7 @@ import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -279,6 +283,25 @@ public final class NodeParts {
         @Override
         public void keepDurable(String topic) {
             partTopics().keepDurable(topic);
+        }
+
+        @Override
+        public boolean hasUser(String name) {
+            return broker.metadata().image().security().users().containsKey(name);
+        }
+
+        @Override
+        public boolean isSigned(String topic) {
+            return SignedTopics.contains(broker.metadata().image(), topic);
+        }
+
+        @Override
+        public void markSigned(String topic) {
+            var unused = broker.controller()
+                    .alterConfigs(
+                            List.of(new ConfigChange(NodeSecret.PLACE, SignedTopics.adding(topic))),
+                            false,
+                            Duration.ofSeconds(2));
         }
 
         private PartTopics partTopics() {
