@@ -141,7 +141,9 @@ public final class WarningProblems {
             case "flush" -> new Wording(Diagnosis.CRITICAL, "Flushing fails", "Check the disk and its free space.");
             case "retention" ->
                 new Wording(
-                        Diagnosis.WARNING, "Retention fails", "Old data stays on the disk until the cause is removed.");
+                        Diagnosis.WARNING,
+                        "Retention removes nothing",
+                        "Old data stays on the disk until the cause is removed.");
             case "compaction" ->
                 new Wording(Diagnosis.WARNING, "Compaction fails", "The log grows until the cause is removed.");
             default -> new Wording(Diagnosis.WARNING, "Warning " + kind, "See the node's log.");

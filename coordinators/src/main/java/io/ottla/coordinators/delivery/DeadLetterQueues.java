@@ -7,6 +7,7 @@ import io.ottla.actors.controller.Controller.NewTopic;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
+import io.ottla.actors.metadata.ReplicaDefaults;
 import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.partition.AppendReply;
 import io.ottla.actors.partition.Partition;
@@ -34,7 +35,6 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /** Writes dead letters to their topics, on whichever node leads them. Thread-safe. */
 final class DeadLetterQueues {
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
-    private static final String DEFAULT_FACTOR = "default.replication.factor";
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final CoordinationContext context;
@@ -71,7 +71,14 @@ final class DeadLetterQueues {
         Map<String, String> wanted =
                 LetterTopicSettings.of(letters, image.config(ConfigResource.topic(letters.topic())));
         if (image.topics().topic(topic).isEmpty()) {
-            create(new NewTopic(topic, 1, replicationFactor(image, letters.topic()), Map.of(), wanted), refused);
+            create(
+                    new NewTopic(
+                            topic,
+                            1,
+                            replicationFactor(image, context.node().settings().get(), letters.topic()),
+                            Map.of(),
+                            wanted),
+                    refused);
             return Optional.of("it does not exist");
         }
         // A client was first, perhaps only by asking for the name. Its settings would let the letters expire.
@@ -83,15 +90,14 @@ final class DeadLetterQueues {
         return Optional.of("it lacks the settings of a topic for dead letters");
     }
 
-    /** The default, unless an operator has set that below the replicas of the jobs. */
-    private int replicationFactor(MetadataImage image, String jobs) {
-        BrokerSettings settings = context.node().settings().get();
+    /** The default, unless that is below the replicas of the jobs. */
+    static int replicationFactor(MetadataImage image, BrokerSettings settings, String jobs) {
         return image.topics()
                 .topic(jobs)
                 .map(topic -> Math.min(
                         topic.replicationFactor(),
                         topic.partitions().get(0).replicas().size()))
-                .filter(replicas -> settings.isSet(DEFAULT_FACTOR) && replicas > settings.getInt(DEFAULT_FACTOR))
+                .filter(replicas -> replicas > ReplicaDefaults.factor(settings.replicationFactor(), image))
                 .orElse(-1);
     }
 

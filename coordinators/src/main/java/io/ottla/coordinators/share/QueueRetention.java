@@ -118,6 +118,6 @@ public final class QueueRetention implements UnfinishedJobs, WarningSource {
         return oldest.get()
                 .in(partition)
                 .map(job -> "expired records stay, because the share group " + job.group() + " has not finished offset "
-                        + job.offset() + ". Run its workers, delete the group, or set retention.ms on the topic");
+                        + job.offset() + ". Run its workers. To drop its jobs instead, delete the group");
     }
 }

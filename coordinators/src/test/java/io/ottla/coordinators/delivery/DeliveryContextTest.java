@@ -11,9 +11,11 @@ import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.coordinators.delivery.state.DeliveryRules;
 import io.ottla.coordinators.delivery.state.LetterRules.Target;
 import io.ottla.limits.LetterTopic;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class DeliveryContextTest {
@@ -47,6 +49,23 @@ class DeliveryContextTest {
         apply(new MetadataEvent.ClusterLevelRaised(6));
 
         assertThat(target()).contains(new Target(OWN.name(), Optional.of(OWN), true, true));
+    }
+
+    @Test
+    void lettersHaveAtLeastTheReplicasOfTheirJobsAtEachLevel() {
+        apply(new MetadataEvent.ClusterLevelRaised(5));
+        apply(new MetadataEvent.TopicCreated("three", new Uuid(1, 1), 3, List.of(List.of(1, 2, 3))));
+        apply(new MetadataEvent.TopicCreated("five", new Uuid(2, 2), 5, List.of(List.of(1, 2, 3, 4, 5))));
+        assertThat(DeadLetterQueues.replicationFactor(metadata.image(), broker, "three"))
+                .isEqualTo(3);
+
+        apply(new MetadataEvent.ClusterLevelRaised(6));
+
+        assertThat(DeadLetterQueues.replicationFactor(metadata.image(), broker, "three"))
+                .as("the default")
+                .isEqualTo(-1);
+        assertThat(DeadLetterQueues.replicationFactor(metadata.image(), broker, "five"))
+                .isEqualTo(5);
     }
 
     @Test

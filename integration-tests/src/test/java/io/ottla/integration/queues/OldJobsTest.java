@@ -3,12 +3,14 @@ package io.ottla.integration.queues;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ottla.admin.Settings;
 import io.ottla.integration.SmallClusters;
 import io.ottla.integration.rest.RestClient;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -75,6 +77,28 @@ class OldJobsTest extends QueueNode {
         admin.deleteShareGroups(List.of("slow")).all().get();
 
         await().atMost(TestQueue.PATIENCE).until(() -> logStart(queue) == JOBS);
+    }
+
+    @Test
+    void aLongerRetentionThatDropsJobsCountsAsALoss() throws Exception {
+        oldJobs("backlog", Map.of());
+        oldJobs("finished", Map.of()).startingAt(JOBS);
+        Optional<String> belowTheirAge =
+                Optional.of("" + Duration.ofHours(7 * 24 + 12).toMillis());
+        Optional<String> aboveIt = Optional.of("" + Duration.ofDays(9).toMillis());
+
+        assertThat(Settings.ofTopic(admin, "backlog").losses(Map.of("retention.ms", belowTheirAge)))
+                .singleElement()
+                .asString()
+                .endsWith("such jobs: backlog.");
+        assertThat(Settings.ofCluster(admin).losses(Map.of("log.retention.ms", belowTheirAge)))
+                .singleElement()
+                .asString()
+                .contains("backlog");
+        assertThat(Settings.ofTopic(admin, "backlog").losses(Map.of("retention.ms", aboveIt)))
+                .isEmpty();
+        assertThat(Settings.ofTopic(admin, "finished").losses(Map.of("retention.ms", belowTheirAge)))
+                .isEmpty();
     }
 
     @Test

@@ -29,9 +29,23 @@ record SettingChanges(Admin admin, ConfigResource resource) {
                 .flatMap(change -> SettingLoss.of(change.getKey())
                         .filter(loss ->
                                 affected.stream().anyMatch(one -> loses(loss, one, change.getKey(), change.getValue())))
+                        .map(SettingLoss::words)
+                        .or(() -> change.getValue().flatMap(value -> droppedJobs(change.getKey(), value.strip())))
                         .stream())
-                .map(SettingLoss::words)
                 .toList();
+    }
+
+    private Optional<String> droppedJobs(String name, String value) {
+        if (!isRetention(name) || !value.matches("\\d{1,18}")) {
+            return Optional.empty();
+        }
+        return new OldJobs(
+                        admin, topic -> resource.type() != ConfigResource.Type.TOPIC || topic.equals(resource.name()))
+                .lossBy(Long.parseLong(value), System.currentTimeMillis());
+    }
+
+    private static boolean isRetention(String name) {
+        return RETENTION.equals(name) || RETENTION.equals("log." + name);
     }
 
     private boolean loses(SettingLoss loss, Config config, String name, Optional<String> value) {
@@ -71,7 +85,7 @@ record SettingChanges(Admin admin, ConfigResource resource) {
 
     /** A node without {@code log.retention.ms} goes by minutes or hours. Of a topic's nodes, the shortest time counts. */
     private Optional<String> inOtherUnits(String name, Config config) {
-        if (!RETENTION.equals(name) && !RETENTION.equals("log." + name)) {
+        if (!isRetention(name)) {
             return Optional.empty();
         }
         return (RETENTION.equals(name) ? Stream.of(config) : ofNodes())

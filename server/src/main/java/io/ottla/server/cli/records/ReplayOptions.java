@@ -26,7 +26,7 @@ final class ReplayOptions {
                     "With --json: write each record to the partition that its line names. A record that is still in TOPIC keeps it anyway.")
     private boolean keepPartition;
 
-    @Option(names = "--keep-time", description = "With --json: keep the timestamps. Retention then counts from them.")
+    @Option(names = "--keep-time", description = "With --json: keep the timestamps.")
     private boolean keepTime;
 
     @Option(
