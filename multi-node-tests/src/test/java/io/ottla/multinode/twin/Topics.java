@@ -25,6 +25,7 @@ import org.apache.kafka.common.protocol.Errors;
 /** Creates, changes, describes and deletes the topics of a run. Each change is in force on both brokers when it returns. */
 final class Topics {
     private static final byte SET_ON_THE_TOPIC = 1;
+    private static final byte DEFAULT = 5;
 
     private final Twin twin;
     private final String prefix;
@@ -167,6 +168,10 @@ final class Topics {
                     .configs()
                     .removeIf(setting -> isOttlasOwn(setting.name())
                             || (topic.tiered && Tiering.SETTINGS.containsKey(setting.name())));
+            // Both brokers are given Kafka's value, and list their own default behind it.
+            described.data().results().get(0).configs().stream()
+                    .filter(setting -> setting.name().equals("flush.messages"))
+                    .forEach(setting -> setting.synonyms().removeIf(synonym -> synonym.source() == DEFAULT));
             return described;
         }));
         topic.ownSettings.clear();
