@@ -47,7 +47,7 @@ final class KeptRecords {
         this.directory = directory;
         this.why = why;
         this.folder = context.root().resolve(name);
-        disk.createDirectories(folder);
+        disk.createPrivateDirectory(folder);
         disk.syncDirectory(context.root());
     }
 

@@ -26,7 +26,7 @@ record SalvagedSegments(Disk disk, Path directory, List<SurveyedSegment> damaged
         for (SurveyedSegment part : damaged) {
             for (DamagedBytes hole : part.holes()) {
                 if (hole.start() < hole.end()) {
-                    disk.createDirectories(folder);
+                    disk.createPrivateDirectory(folder);
                     keep(part.segment(), hole, SegmentFiles.path(folder, hole.from(), SegmentFiles.LOG));
                     disk.syncDirectory(folder);
                     disk.syncDirectory(Objects.requireNonNull(folder.getParent()));

@@ -8,6 +8,7 @@ import io.ottla.storage.disk.Io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -109,11 +110,20 @@ final class WriteAheadFile {
 
     private FileChannel open() throws IOException {
         if (channel == null) {
-            disk.open(path, Disk.Mode.CREATE).close();
+            createEmpty();
             disk.syncDirectory(root);
             channel = disk.open(path, Disk.Mode.READ_WRITE);
         }
         return channel;
+    }
+
+    /** It holds records and is in no partition's folder, so it is private itself. */
+    private void createEmpty() throws IOException {
+        try {
+            disk.createPrivateFile(path).close();
+        } catch (FileAlreadyExistsException leftOver) {
+            disk.open(path, Disk.Mode.CREATE).close();
+        }
     }
 
     /** Returns the stamps of its entries. Their segments must be fsynced before the next write, which begins at the file's start. */

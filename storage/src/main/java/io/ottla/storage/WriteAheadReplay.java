@@ -176,7 +176,7 @@ final class WriteAheadReplay {
                 root,
                 shortLogs,
                 folder);
-        disk.createDirectories(folder);
+        disk.createPrivateDirectory(folder);
         disk.syncDirectory(root);
         for (Path file : files) {
             disk.rename(file, folder.resolve(file.getFileName()));

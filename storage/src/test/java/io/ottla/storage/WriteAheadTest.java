@@ -12,12 +12,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.ottla.storage.config.LogConfig;
+import io.ottla.storage.directory.LogDirectory;
 import io.ottla.storage.directory.StoppedLog;
+import io.ottla.storage.disk.Disk;
 import io.ottla.storage.simulated.FileAccess;
 import io.ottla.storage.simulated.InMemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +45,21 @@ class WriteAheadTest {
         return disk.files().stream()
                 .filter(file -> file.toString().matches(".*(write-ahead-|\\.stamp).*"))
                 .toList();
+    }
+
+    @Test
+    void recordsArePrivateAlsoInADirectoryThatIsOpenToAll(@TempDir Path root) throws IOException {
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxr-xr-x"));
+        try (LogDirectory directory = LogDirectory.open(Disk.real(), root, LogDirectoryOptions.DEFAULT)) {
+            DurableLogs durable = new DurableLogs(directory, 20, DurableLogs.DURABLE, WriteAheadLog.FILE_BYTES);
+            durable.write("first");
+            assertThat(durable.write("second")).isPositive();
+
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("orders-0"))))
+                    .isEqualTo("rwx------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve("write-ahead-0"))))
+                    .isEqualTo("rw-------");
+        }
     }
 
     @Test

@@ -63,7 +63,7 @@ public final class FutureLogs {
     public FutureLog create(TopicPartition partition, Uuid topicId, LogConfig config, LogView source, long nowMs) {
         Path folder = context.root().resolve(PartitionFolder.futureName(partition));
         try {
-            context.disk().createDirectories(folder);
+            context.disk().createPrivateDirectory(folder);
             PartitionMetadataFile.write(context.disk(), folder, topicId);
         } catch (IOException failure) {
             throw new StorageException(folder + ": the folder of a copy cannot be created", failure);

@@ -112,7 +112,7 @@ public final class LogDirectory implements AutoCloseable {
     public static LogDirectory open(Disk disk, Path path, LogDirectoryOptions options) {
         AutoCloseable lock = null;
         try {
-            disk.createDirectories(path);
+            disk.createPrivateDirectory(path);
             lock = disk.lock(path.resolve(LOCK_FILE));
             DiskWatch watch = new DiskWatch();
             return new LogDirectory(LogContext.create(new WatchedDisk(disk, watch), path, options), watch, path, lock);
@@ -441,7 +441,7 @@ public final class LogDirectory implements AutoCloseable {
         try {
             Path folder = newFolders.make(partition, topicId, free -> {
                 forgetForGood(partition);
-                context.disk().createDirectories(free);
+                context.disk().createPrivateDirectory(free);
             });
             if (othersMissing) {
                 futures.mark(folder, futures.numberAbove(0, nowMs), this);
