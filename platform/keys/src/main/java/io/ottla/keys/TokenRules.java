@@ -16,10 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param userClaim the claim with the user's name; empty for the port's own default
  * @param userPrefix goes before the name
  * @param groupsClaim the claim with the user's groups; empty if tokens give none
+ * @param groupsOptional whether a token without that claim is of a user in no group
  * @param consoleClient the console's client id at the issuer
  */
 public record TokenRules(
-        Optional<String> userClaim, String userPrefix, Optional<String> groupsClaim, Optional<String> consoleClient) {
+        Optional<String> userClaim,
+        String userPrefix,
+        Optional<String> groupsClaim,
+        boolean groupsOptional,
+        Optional<String> consoleClient) {
     /** The rules without any setting. */
     public static final TokenRules DEFAULT = of(Map.of());
 
@@ -47,6 +52,9 @@ public record TokenRules(
                 find(settings, "ottla.token.user.claim"),
                 find(settings, "ottla.token.user.prefix").orElse(""),
                 find(settings, GROUPS_CLAIM),
+                find(settings, "ottla.token.groups.optional")
+                        .map(Boolean::parseBoolean)
+                        .orElse(false),
                 find(settings, "ottla.http.oidc.client.id"));
     }
 
@@ -102,14 +110,19 @@ public record TokenRules(
         return claims.hasClaim("azp") && !own.isEmpty() && !own.contains(claims.getClaimValue("azp"));
     }
 
-    /** A client can leave the claim out by asking for fewer scopes, and issuers omit long lists. So its absence proves nothing. */
+    /** Entra ID leaves out a list of groups that is too long, and marks the token so. */
+    private static boolean hasOverage(JwtClaims claims) {
+        return claims.hasClaim("_claim_names") || claims.hasClaim("hasgroups");
+    }
+
+    /** A client can leave the claim out by asking for fewer scopes. So by default its absence proves nothing. */
     private Optional<Set<String>> groups(JwtClaims claims, String user) throws Refusal {
         if (groupsClaim.isEmpty()) {
             return Identity.NO_GROUPS;
         }
         Object value = valueOf(claims, groupsClaim.get());
         if (value == null) {
-            return Optional.empty();
+            return groupsOptional && !hasOverage(claims) ? Identity.NO_GROUPS : Optional.empty();
         }
         Set<String> names = new HashSet<>();
         for (Object group : value instanceof Collection<?> list ? list : List.of(value)) {

@@ -68,6 +68,24 @@ class TokenRulesTest {
                 .hasMessageContaining(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "true | 'scp':'read' | User:a",
+                "true | 'groups':['ops'] | Groups:ops User:a",
+                "true | '_claim_names':{'groups':'src1'} | Groups:? User:a",
+                "true | 'hasgroups':true | Groups:? User:a",
+                "false | 'scp':'read' | Groups:? User:a"
+            })
+    void anOptionalClaimMayBeAbsentUnlessTheIssuerHasLeftGroupsOut(String optional, String claims, String identity)
+            throws Exception {
+        TokenRules rules =
+                TokenRules.of(Map.of("ottla.token.groups.claim", "groups", "ottla.token.groups.optional", optional));
+        assertThat(identify(rules, "'sub':'a'," + claims)).isEqualTo(identity);
+    }
+
     @Test
     void boundsTheGroups() throws Exception {
         String most = "'login':'a','realm.roles':'" + "g".repeat(TokenRules.MAX_GROUPS_CHARS);

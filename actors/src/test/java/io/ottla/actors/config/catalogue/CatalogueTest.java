@@ -80,6 +80,7 @@ class CatalogueTest {
                         "ottla.token.user.claim",
                         "ottla.token.user.prefix",
                         "ottla.token.groups.claim",
+                        "ottla.token.groups.optional",
                         "ottla.jmx.beans",
                         "ottla.log.dir",
                         "ottla.log.file.bytes",

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.ottla.limits.AuditLog;
 import io.ottla.limits.RateLimitedLog;
 import io.ottla.text.TextSource;
 import io.ottla.web.Json;
@@ -41,6 +42,7 @@ final class OidcIssuer {
     private final OidcSettings client;
     private final Supplier<Optional<SSLSocketFactory>> tls;
     private final RateLimitedLog log = new RateLimitedLog(LOG::warn);
+    private final RateLimitedLog refusals = new RateLimitedLog(LOG::warn);
     private volatile @Nullable Discovery discovered;
 
     record Discovery(URI authorization, URI token, JsonNode document, boolean secretInBody, long readAtNanos) {}
@@ -103,10 +105,7 @@ final class OidcIssuer {
             int status = connection.getResponseCode();
             JsonNode response = read(status < 400 ? connection.getInputStream() : connection.getErrorStream());
             if (status == 400 || status == 401) {
-                throw HttpError.of(
-                        400,
-                        "The issuer refuses the sign-in: "
-                                + response.path("error").asText("status " + status));
+                throw refusal(response.path("error").asText("status " + status), response);
             }
             if (status != 200 || !response.isObject()) {
                 throw new IOException("the token endpoint answered " + status + " without tokens");
@@ -117,9 +116,21 @@ final class OidcIssuer {
         }
     }
 
-    /** Revokes a refresh token (RFC 7009). The issuer answers 200 also if the token was no longer valid. */
+    /** Anybody may read the response, so the issuer's description goes to the log. */
+    private HttpError refusal(String error, JsonNode response) {
+        if (response.hasNonNull("error_description")) {
+            String cause = error + ": " + response.path("error_description").asText();
+            refusals.warn(System.nanoTime(), issuer + " refuses a sign-in: " + AuditLog.printable(cause));
+        }
+        return HttpError.of(400, "The issuer refuses the sign-in: " + error);
+    }
+
+    /** Revokes a refresh token (RFC 7009), if the issuer offers that. It answers 200 also if the token was no longer valid. */
     void revoke(String refreshToken) {
         Discovery endpoints = discovery();
+        if (!endpoints.document().hasNonNull("revocation_endpoint")) {
+            return;
+        }
         URI address = endpoint(endpoints.document(), "revocation_endpoint");
         try {
             HttpURLConnection connection =
@@ -147,16 +158,16 @@ final class OidcIssuer {
         connection.setRequestProperty("Accept", "application/json");
         connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
         Map<String, String> form = new TreeMap<>(grant);
-        form.put("client_id", client.clientId());
-        client.secret().ifPresent(secret -> {
-            if (endpoints.secretInBody()) {
-                form.put("client_secret", secret);
-            } else {
-                String login = encoded(client.clientId()) + ":" + encoded(secret);
-                connection.setRequestProperty(
-                        "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
-            }
-        });
+        if (client.secret().isPresent() && !endpoints.secretInBody()) {
+            // Okta takes a client_id beside this header for a second set of credentials, and refuses the request.
+            String login =
+                    encoded(client.clientId()) + ":" + encoded(client.secret().get());
+            connection.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
+        } else {
+            form.put("client_id", client.clientId());
+            client.secret().ifPresent(secret -> form.put("client_secret", secret));
+        }
         try (OutputStream out = connection.getOutputStream()) {
             out.write(form.entrySet().stream()
                     .map(field -> field.getKey() + "=" + encoded(field.getValue()))

@@ -109,7 +109,7 @@ public final class OidcSignIn {
                         key, issuer.tokens(Map.of("grant_type", "refresh_token", "refresh_token", token)), token));
     }
 
-    /** Revokes a refresh token at the issuer. Its bearer tokens stay valid until they expire. */
+    /** Revokes a refresh token, if the issuer can. Its bearer tokens stay valid until they expire. */
     public void signOut(NodeKey key, String sealed) {
         withRefreshToken(key, sealed, token -> {
             issuer.revoke(token);

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.http.javadsl.model.HttpRequest;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpServer;
 import io.ottla.web.Gate;
 import io.ottla.web.endpoint.HttpError;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** What goes wrong around a sign-in. ConsoleAccessIT follows the sign-in itself in a browser. */
 class OidcIssuerTest {
@@ -41,7 +45,9 @@ class OidcIssuerTest {
                 boolean refuses = received.contains("code=used");
                 exchange.sendResponseHeaders(refuses ? 400 : 200, 0);
                 exchange.getResponseBody()
-                        .write((refuses ? "{'error':'invalid_grant'}" : discovery)
+                        .write((refuses
+                                        ? "{'error':'invalid_grant','error_description':'AADSTS9002327\\nSPA'}"
+                                        : discovery)
                                 .replace("URL", url)
                                 .replace('\'', '"')
                                 .getBytes(UTF_8));
@@ -80,6 +86,31 @@ class OidcIssuerTest {
         assertThat(received).isEqualTo("null client_id=console&client_secret=s&code=c");
         assertThatThrownBy(() -> issuer(Optional.empty()).tokens(Map.of("code", "used")))
                 .hasMessage("The issuer refuses the sign-in: invalid_grant");
+    }
+
+    @Test
+    void namesTheClientOnlyOnceWithBasic() {
+        discovery = "{'issuer':'URL'," + ENDPOINTS + "}";
+        issuer(Optional.of("s")).tokens(Map.of("code", "c"));
+        assertThat(received).isEqualTo("Basic Y29uc29sZTpz code=c");
+    }
+
+    @Test
+    void logsTheIssuersDescriptionOfARefusalInOneLine() {
+        discovery = "{'issuer':'URL'," + ENDPOINTS + "}";
+        Logger logger = (Logger) LoggerFactory.getLogger(OidcIssuer.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            assertThatThrownBy(() -> issuer(Optional.empty()).tokens(Map.of("code", "used")))
+                    .hasMessageNotContaining("AADSTS");
+        } finally {
+            logger.detachAppender(lines);
+        }
+        assertThat(lines.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("invalid_grant: AADSTS9002327?SPA"));
     }
 
     @Test

@@ -100,7 +100,7 @@ class OidcSignInTest {
 
         signIn.signOut(key, sealed);
 
-        assertThat(calls).last().isEqualTo("client_id=console&token=r1&token_type_hint=refresh_token");
+        assertThat(calls).last().isEqualTo("token=r1&token_type_hint=refresh_token");
         assertStatus(400, () -> signIn.renew(key, sealed));
         assertThat(limit.failures).containsExactly("The issuer refuses the sign-in: invalid_grant");
         assertThat(Gate.isPublic(HttpRequest.POST("/console/sign-out").withEntity("{}")))
@@ -133,10 +133,10 @@ class OidcSignInTest {
     }
 
     @Test
-    void saysThatAnIssuerCannotRevoke() {
+    void signsOutAtAnIssuerThatCannotRevoke() {
         revocation = "";
-        assertThatThrownBy(() -> signIn.signOut(key, redeem("right").refreshToken()))
-                .hasMessageContaining("no usable revocation_endpoint");
+        signIn.signOut(key, redeem("right").refreshToken());
+        assertThat(calls).hasSize(1);
         assertThat(limit.failures).isEmpty();
     }
 
