@@ -67,6 +67,7 @@ class LoginReadinessTest {
                 .set("ottla.http.bearer.jwks.ssl.truststore.location", issuer.trustStore.toString())
                 .set("ottla.http.bearer.jwks.ssl.keystore.location", issuer.clientKey.toString())
                 .set("ottla.http.bearer.jwt.audience", "http")
+                .set("ottla.http.bearer.allow.unverified.issuer", "true")
                 .set(
                         "ottla.http.basic.users.file",
                         Files.writeString(folder.resolve("users"), "file: right")

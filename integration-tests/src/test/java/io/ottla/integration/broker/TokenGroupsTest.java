@@ -66,6 +66,7 @@ class TokenGroupsTest {
                 // Node 1 checks tokens with the HTTP port's own keys, and node 2 with the listener's.
                 .set(1, "ottla.http.bearer.jwks.url", keys)
                 .set(1, "ottla.http.bearer.jwt.audience", "kafka")
+                .set(1, "ottla.http.bearer.allow.unverified.issuer", "true")
                 .set("ottla.token.user.claim", "preferred_username")
                 .set("ottla.token.user.prefix", "sso:")
                 .set("ottla.token.groups.claim", "groups")

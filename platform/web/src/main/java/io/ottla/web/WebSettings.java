@@ -65,13 +65,13 @@ public final class WebSettings {
                         STRING,
                         null,
                         MEDIUM,
-                        "The `iss` that a signed token must have; by default any.")
+                        "The `iss` that a signed token must have. `bearer.jwks.url` needs it.")
                 .define(
                         "bearer.jwt.audience",
                         STRING,
                         null,
                         MEDIUM,
-                        "The `aud` that a signed token must have; by default any.")
+                        "The `aud` that a signed token must have. `bearer.jwks.url` needs it.")
                 .define(
                         "bearer.jwt.required.scopes",
                         LIST,
@@ -83,13 +83,13 @@ public final class WebSettings {
                         BOOLEAN,
                         false,
                         MEDIUM,
-                        "Silences the warning about a missing `bearer.jwt.issuer`.")
+                        "Lets the node start without `bearer.jwt.issuer`. Tokens of any issuer then log in.")
                 .define(
                         "bearer.allow.unverified.audience",
                         BOOLEAN,
                         false,
                         MEDIUM,
-                        "Silences the warning about a missing `bearer.jwt.audience`.")
+                        "Lets the node start without `bearer.jwt.audience`. Tokens for any audience then log in.")
                 .define(
                         "bearer.jwks.ssl.truststore.location",
                         STRING,

@@ -35,12 +35,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The TLS and the access control of the HTTP port, from the node's settings. */
 public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
-    private static final Logger LOG = LoggerFactory.getLogger(HttpAccess.class);
     private static final String PREFIX = "ottla.http.";
     private static final Duration TLS_RELOAD = Duration.ofSeconds(2);
     private static final String SSL = PREFIX + "ssl.";
@@ -87,7 +84,6 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                             nodes)
                     .limitedBy(limit);
             gate = signIn(settings.broker()).map(gate::withSignIn).orElse(gate);
-            signed(settings.broker()).flatMap(JwtSettings::warning).ifPresent(LOG::warn);
             boolean secured = InternalListener.checksRights(settings.broker())
                     || settings.broker().listeners().stream()
                             .anyMatch(listener -> listener.protocol() != SecurityProtocol.PLAINTEXT);
@@ -108,6 +104,7 @@ public record HttpAccess(Optional<Tls> tls, AccessGate gate) {
                     broker.findString(USERS).map(Path::of),
                     broker.findString(TOKENS).map(Path::of),
                     signed(broker));
+            signed(broker).ifPresent(JwtSettings::requireVerified);
         } catch (IllegalArgumentException e) {
             throw unusable(e);
         }

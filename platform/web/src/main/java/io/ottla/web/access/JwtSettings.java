@@ -33,16 +33,22 @@ public record JwtSettings(
         this(keys, issuer, audience, List.of(), Set.of(), Optional::empty, TokenRules.DEFAULT);
     }
 
-    /** What to set, if tokens that were issued for others would log in. */
-    public Optional<String> warning() {
+    /**
+     * Refuses settings by which tokens that were issued for others would log in.
+     *
+     * @throws IllegalArgumentException that says what to set
+     */
+    public void requireVerified() {
         List<String> advice = new ArrayList<>();
         for (String claim : List.of("issuer", "audience")) {
             boolean verified = (claim.equals("issuer") ? issuer : audience).isPresent();
             if (!verified && !unverified.contains(claim)) {
-                advice.add("signed tokens of any " + claim + " log in: set ottla.http.bearer.jwt." + claim
+                advice.add("signed tokens of any " + claim + " would log in: set ottla.http.bearer.jwt." + claim
                         + ", or ottla.http.bearer.allow.unverified." + claim + "=true");
             }
         }
-        return advice.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", advice));
+        if (!advice.isEmpty()) {
+            throw new IllegalArgumentException(String.join("; ", advice));
+        }
     }
 }

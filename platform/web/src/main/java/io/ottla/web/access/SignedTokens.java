@@ -93,10 +93,7 @@ final class SignedTokens implements HealthCheck {
 
     @Override
     public Health check() {
-        return keys.missing()
-                .map(Health::notReady)
-                .or(() -> settings.warning().map(Health.Warning::new))
-                .orElseGet(Health::ready);
+        return keys.missing().map(Health::notReady).orElseGet(Health::ready);
     }
 
     /** The name of the user of a token that counts. */

@@ -10,7 +10,6 @@ import io.ottla.keys.TokenRules;
 import io.ottla.web.Caller;
 import io.ottla.web.FrontAccess;
 import io.ottla.web.RunningFront;
-import io.ottla.web.health.Health;
 import io.ottla.web.peer.NodeKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -197,15 +196,13 @@ class SignedTokensTest {
     }
 
     @Test
-    void warnsOfAnUnverifiedIssuerOrAudienceUnlessThatIsAllowed() throws Exception {
-        assertThat(tokens(Optional.of(ISSUER), Optional.of("ottla")).check()).isEqualTo(Health.ready());
-        assertThat(tokens(Optional.of(ISSUER), Optional.empty()).check())
-                .isInstanceOfSatisfying(
-                        Health.Warning.class,
-                        warning -> assertThat(warning.text())
-                                .contains("ottla.http.bearer.jwt.audience")
-                                .doesNotContain("issuer"));
-        assertThat(tokens(Optional.empty(), Optional.of("ottla")).check()).isInstanceOf(Health.Warning.class);
+    void refusesAnUnverifiedIssuerOrAudienceUnlessThatIsAllowed() throws Exception {
+        tokens(Optional.of(ISSUER), Optional.of("ottla")).settings().requireVerified();
+        assertThatThrownBy(tokens(Optional.of(ISSUER), Optional.empty()).settings()::requireVerified)
+                .hasMessageContaining("ottla.http.bearer.jwt.audience")
+                .hasMessageNotContaining("issuer");
+        assertThatThrownBy(tokens(Optional.empty(), Optional.of("ottla")).settings()::requireVerified)
+                .hasMessageContaining("ottla.http.bearer.jwt.issuer");
 
         JwtSettings allowed = new JwtSettings(
                 keys(rsa).toUri(),
@@ -215,7 +212,7 @@ class SignedTokensTest {
                 Set.of("issuer", "audience"),
                 Optional::empty,
                 TokenRules.DEFAULT);
-        assertThat(SignedTokens.of(allowed, System::nanoTime).check()).isEqualTo(Health.ready());
+        allowed.requireVerified();
     }
 
     @ParameterizedTest
