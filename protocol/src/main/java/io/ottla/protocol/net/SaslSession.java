@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The SASL part of an {@link Authentication}: login, session expiry and re-authentication (KIP-368). Confined to the event loop. */
 final class SaslSession {
     private static final long REMOVAL_CHECK_MS = 1_000;
+    private static final String REMOVED = "its user, token or mechanism was removed";
 
     private final Authentication authentication;
     private final Connection connection;
@@ -66,6 +67,9 @@ final class SaslSession {
                     () -> {});
         } else if (session.hasExpired()) {
             authentication.expire("its session has expired and it did not re-authenticate");
+        } else if (frame.isOf(ApiKeys.CREATE_DELEGATION_TOKEN) && disconnectsRemoved() && isRemoved(session)) {
+            // A token from the moment before the next check would outlast its user.
+            authentication.expire(REMOVED);
         } else {
             return true;
         }
@@ -176,7 +180,7 @@ final class SaslSession {
 
     /** Returns the session's lifetime in milliseconds. */
     private long openSession(Attempt current, Login login) {
-        if (session == null && listener.security().settings().getBoolean("ottla.sasl.disconnect.removed.users")) {
+        if (session == null && disconnectsRemoved()) {
             connection.schedule(this::closeIfRemoved, REMOVAL_CHECK_MS);
         }
         long lifetimeMs = login.sessionLifetimeMs(current.options().maxReauthMs(), System.currentTimeMillis());
@@ -197,13 +201,20 @@ final class SaslSession {
     }
 
     private void closeIfRemoved() {
-        Session current = Objects.requireNonNull(session);
-        SaslOptions.Enabled options = enabled().get(current.mechanism());
-        if (options != null && options.mechanism().knows(current.login())) {
-            connection.schedule(this::closeIfRemoved, REMOVAL_CHECK_MS);
+        if (isRemoved(Objects.requireNonNull(session))) {
+            authentication.expire(REMOVED);
         } else {
-            authentication.expire("its user, token or mechanism was removed");
+            connection.schedule(this::closeIfRemoved, REMOVAL_CHECK_MS);
         }
+    }
+
+    private boolean disconnectsRemoved() {
+        return listener.security().settings().getBoolean("ottla.sasl.disconnect.removed.users");
+    }
+
+    private boolean isRemoved(Session current) {
+        SaslOptions.Enabled options = enabled().get(current.mechanism());
+        return options == null || !options.mechanism().knows(current.login());
     }
 
     private Map<String, SaslOptions.Enabled> enabled() {

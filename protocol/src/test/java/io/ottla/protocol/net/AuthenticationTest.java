@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -54,8 +55,7 @@ class AuthenticationTest extends ConnectionFixture {
             }
         };
         ListenerSecurity security = new ListenerSecurity(
-                BrokerSettings.of(
-                        Map.of("ottla.authentication.max.pending", "1", "ottla.sasl.disconnect.removed.users", "true")),
+                BrokerSettings.of(Map.of("ottla.authentication.max.pending", "1")),
                 Optional.empty(),
                 Optional.of(SaslOptions.plain(passwords)));
         listener = new SecuredListener(() -> security, () -> Runnable::run);
@@ -162,6 +162,16 @@ class AuthenticationTest extends ConnectionFixture {
         logIn("alice");
         users.remove("alice");
         pass(1_000);
+        assertClosedUnserved();
+    }
+
+    @Test
+    void aRemovedUserGetsNoTokenBeforeTheNextCheck() {
+        logIn("alice");
+        users.remove("alice");
+        send(new CreateDelegationTokenRequestData(), 2, 3);
+        assertThat(total(AuthenticationMetrics.Outcome.EXPIRED_CONNECTIONS_KILLED))
+                .isOne();
         assertClosedUnserved();
     }
 
