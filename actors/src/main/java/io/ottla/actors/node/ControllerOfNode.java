@@ -11,6 +11,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.singleton.ClusterSingletonManager;
 import akka.cluster.singleton.ClusterSingletonManagerSettings;
 import akka.cluster.typed.Cluster;
+import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.BalanceBoard;
 import io.ottla.actors.controller.Controller;
@@ -90,7 +91,8 @@ final class ControllerOfNode {
                         settings.getBoolean("auto.leader.rebalance.enable"),
                         TimeUnit.SECONDS.toMillis(settings.getLong("leader.imbalance.check.interval.seconds")),
                         settings.getLong(UpkeepSettings.ELECTION_WAIT)),
-                room);
+                room,
+                Authorizers.userRules(settings));
         return new ControllerDecisions(defaults, new SecureRandom(), membership.firstNodes());
     }
 }

@@ -8,6 +8,7 @@ import io.ottla.actors.metadata.security.QuotaEntity;
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.security.Token;
+import io.ottla.actors.remote.Cbor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,11 +29,14 @@ class SecurityStorageTest {
     private static final QuotaEntity ENTITY =
             new QuotaEntity(Map.of("user", Optional.empty(), "client-id", Optional.of("app")));
     private static final ScramKeys KEYS = ScramKeys.ofPassword(ScramMechanism.SCRAM_SHA_256, "secret");
+    private static final ScramKeys WITH_OLD =
+            new ScramKeys(KEYS.salt(), "bmV3", "bmV3", 4096, Optional.empty()).keeping(KEYS, 0, 7);
     private static final List<SecurityEvent> EVENTS = List.of(
             new SecurityEvent.AclDeleted(ACL),
             new SecurityEvent.AclCreated(ACL),
             new SecurityEvent.FirstUserNamed("alice"),
             new SecurityEvent.CredentialChanged("alice", ScramMechanism.SCRAM_SHA_256, Optional.of(KEYS)),
+            new SecurityEvent.CredentialChanged("bob", ScramMechanism.SCRAM_SHA_256, Optional.of(WITH_OLD)),
             new SecurityEvent.TokenChanged(
                     "id", Optional.of(new Token("id", "User:a", "User:b", List.of("User:c"), 1, 2, 9))),
             new SecurityEvent.TokenRenewed("id", 5),
@@ -56,7 +60,14 @@ class SecurityStorageTest {
     }
 
     @Test
+    void keysWithoutAnOldPasswordHaveOnlyTheFieldsOfEarlierReleases() {
+        assertThat(Cbor.mapper().valueToTree(KEYS).fieldNames())
+                .toIterable()
+                .containsExactlyInAnyOrder("salt", "storedKey", "serverKey", "iterations");
+    }
+
+    @Test
     void keysAreNotPrinted() {
-        assertThat(EVENTS.toString()).doesNotContain(KEYS.storedKey(), KEYS.serverKey());
+        assertThat(EVENTS + " " + WITH_OLD.old()).doesNotContain(KEYS.storedKey(), KEYS.serverKey());
     }
 }

@@ -50,7 +50,8 @@ public final class BrokerConnections implements AutoCloseable {
     private int lastId;
     private int turn;
 
-    BrokerConnections(Map<String, Object> settings) {
+    /** Connections with the settings of an admin client. */
+    public BrokerConnections(Map<String, Object> settings) {
         AdminClientConfig config = new AdminClientConfig(settings);
         String clientId = config.getString(AdminClientConfig.CLIENT_ID_CONFIG);
         List<String> servers = config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG);

@@ -72,7 +72,9 @@ public enum Capability {
     /** A replica that forced each record stays eligible through a crash. Older versions do not say what they have forced. */
     DURABLE_ELIGIBILITY(6),
     /** The nodes' own dead letters have their records also under ACLs. Older versions would show them to other readers. */
-    GUARDED_DEAD_LETTERS(6);
+    GUARDED_DEAD_LETTERS(6),
+    /** A user's credential holds the old password for a time. Older versions would refuse that password. */
+    OLD_PASSWORDS(6);
 
     private final int level;
 

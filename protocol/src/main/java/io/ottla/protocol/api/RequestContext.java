@@ -59,12 +59,16 @@ public record RequestContext(
         return new RequestContext(version, clientId, caller, connection, buffer, other, voucher);
     }
 
-    /** Who makes the changes of this request: the user that a node vouches for, or else the caller. */
+    /** Who makes the changes of this request, for the audit log. */
     public AuditLog.Author author(Broker broker) {
-        KafkaPrincipal user = voucher.isEmpty()
+        // The address comes first, because a long client id is cut.
+        return new AuditLog.Author(user(broker).toString(), caller.address().getHostAddress() + " " + clientId);
+    }
+
+    /** The user that a node vouches for, or else the caller. */
+    public KafkaPrincipal user(Broker broker) {
+        return voucher.isEmpty()
                 ? caller.principal()
                 : Tickets.vouchedFor(broker.metadata().image(), voucher).orElse(caller.principal());
-        // The address comes first, because a long client id is cut.
-        return new AuditLog.Author(user.toString(), caller.address().getHostAddress() + " " + clientId);
     }
 }

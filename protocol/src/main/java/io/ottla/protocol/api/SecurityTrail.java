@@ -1,6 +1,7 @@
 package io.ottla.protocol.api;
 
 import io.ottla.limits.AuditLog.Change;
+import io.ottla.protocol.OwnField;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -107,6 +108,10 @@ final class SecurityTrail {
                 Change change = new Change("ChangeUser", result.user());
                 set.getOrDefault(result.user(), List.of())
                         .forEach(one -> change.withHidden(mechanism(one.mechanism())));
+                set.getOrDefault(result.user(), List.of()).stream()
+                        .flatMap(one -> OwnField.of(one, Long.BYTES).stream())
+                        .findFirst()
+                        .ifPresent(field -> change.with("keep.old.ms", field.getLong()));
                 removed.getOrDefault(result.user(), List.of())
                         .forEach(one -> change.with(mechanism(one.mechanism()), null));
                 return change;

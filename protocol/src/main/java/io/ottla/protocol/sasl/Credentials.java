@@ -2,11 +2,11 @@ package io.ottla.protocol.sasl;
 
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.NodeSecret;
-import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityImage;
 import io.ottla.actors.metadata.security.Token;
 import io.ottla.protocol.Broker;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -42,8 +42,16 @@ public final class Credentials {
                 broker.settings().get());
     }
 
-    Optional<ScramCredential> user(String name, ScramMechanism mechanism) {
-        return image.get().credential(name, mechanism).map(ScramKeys::credential);
+    /** The credentials that log a user in now. They have one salt. Empty for an unknown user. */
+    List<ScramCredential> user(String name, ScramMechanism mechanism) {
+        return image.get()
+                .credential(name, mechanism)
+                .map(keys -> keys.credentials(System.currentTimeMillis()))
+                .orElse(List.of());
+    }
+
+    boolean hasUser(String name, ScramMechanism mechanism) {
+        return image.get().credential(name, mechanism).isPresent();
     }
 
     /** Stands in for the credential of a user who does not exist. */

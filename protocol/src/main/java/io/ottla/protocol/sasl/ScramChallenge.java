@@ -2,6 +2,7 @@ package io.ottla.protocol.sasl;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.security.scram.ScramCredential;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -18,38 +19,44 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirs
 final class ScramChallenge {
     private final ScramFormatter formatter;
     private final ClientFirstMessage first;
-    private final ScramCredential keys;
+    private final List<ScramCredential> accepted;
     private final ServerFirstMessage challenge;
 
-    ScramChallenge(ScramMechanism mechanism, ClientFirstMessage first, ScramCredential keys)
+    /** The credential that a client has proved to know, and the server's final message. */
+    record Proof(ScramCredential credential, ServerFinalMessage confirmation) {
+        boolean isFor(ScramCredential other) {
+            return MessageDigest.isEqual(other.storedKey(), credential.storedKey());
+        }
+    }
+
+    /** The accepted credentials have one salt. There is at least one. */
+    ScramChallenge(ScramMechanism mechanism, ClientFirstMessage first, List<ScramCredential> accepted)
             throws GeneralSecurityException {
         this.formatter = new ScramFormatter(mechanism);
         this.first = first;
-        this.keys = keys;
+        this.accepted = accepted;
+        ScramCredential keys = accepted.get(0);
         this.challenge =
                 new ServerFirstMessage(first.nonce(), formatter.secureRandomString(), keys.salt(), keys.iterations());
-    }
-
-    /** Whether the challenge was made for this credential. */
-    boolean isFor(ScramCredential credential) {
-        return MessageDigest.isEqual(credential.storedKey(), keys.storedKey());
     }
 
     byte[] message() {
         return challenge.toBytes();
     }
 
-    /** Returns the server's final message, or empty if the proof is wrong. */
-    Optional<byte[]> verify(ClientFinalMessage last) throws LoginFailure, GeneralSecurityException {
+    /** Empty if the client's proof is wrong. */
+    Optional<Proof> verify(ClientFinalMessage last) throws LoginFailure, GeneralSecurityException {
         // Old librdkafka repeats its own nonce before the combined one. Both forms contain the server's fresh nonce.
         if (!last.nonce().equals(challenge.nonce()) && !last.nonce().equals(first.nonce() + challenge.nonce())) {
             throw new LoginFailure("the SCRAM nonce does not match the challenge");
         }
-        byte[] signature = formatter.clientSignature(keys.storedKey(), first, challenge, last);
-        if (!MessageDigest.isEqual(formatter.storedKey(signature, last.proof()), keys.storedKey())) {
-            return Optional.empty();
+        for (ScramCredential keys : accepted) {
+            byte[] signature = formatter.clientSignature(keys.storedKey(), first, challenge, last);
+            if (MessageDigest.isEqual(formatter.storedKey(signature, last.proof()), keys.storedKey())) {
+                byte[] ownSignature = formatter.serverSignature(keys.serverKey(), first, challenge, last);
+                return Optional.of(new Proof(keys, new ServerFinalMessage(null, ownSignature)));
+            }
         }
-        byte[] ownSignature = formatter.serverSignature(keys.serverKey(), first, challenge, last);
-        return Optional.of(new ServerFinalMessage(null, ownSignature).toBytes());
+        return Optional.empty();
     }
 }

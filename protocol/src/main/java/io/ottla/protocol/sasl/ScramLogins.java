@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.InetAddress;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,7 +47,7 @@ final class ScramLogins implements Mechanism {
     public boolean knows(Login login) {
         return login.tokenId().isPresent()
                 ? credentials.token(login.tokenId().get()).isPresent()
-                : credentials.user(login.principal().getName(), mechanism).isPresent();
+                : credentials.hasUser(login.principal().getName(), mechanism);
     }
 
     /** RFC 5802 allows UTF-8 in a name and clients send it, but the parser of kafka-clients accepts only ASCII. */
@@ -89,35 +90,35 @@ final class ScramLogins implements Mechanism {
                 throw new LoginFailure("the authorization id differs from the user name");
             }
             challenge = new ScramChallenge(
-                    mechanism, first, first.extensions().tokenAuthenticated() ? tokenKeys(name) : userKeys(name));
+                    mechanism,
+                    first,
+                    first.extensions().tokenAuthenticated() ? List.of(tokenKeys(name)) : userKeys(name));
             return challenge.message();
         }
 
         private byte[] finish(ScramChallenge sent, ClientFinalMessage last)
                 throws LoginFailure, GeneralSecurityException {
-            byte[] confirmation = sent.verify(last).orElseThrow(() -> failure);
-            if (claimed.filter(login -> isCurrent(login, sent)).isEmpty()) {
+            ScramChallenge.Proof proof = sent.verify(last).orElseThrow(() -> failure);
+            if (claimed.filter(login -> isCurrent(login, proof)).isEmpty()) {
                 throw new LoginFailure("the credential was changed or removed during the login");
             }
             proved = true;
-            return confirmation;
+            return proof.confirmation().toBytes();
         }
 
-        private boolean isCurrent(Login login, ScramChallenge sent) {
+        private boolean isCurrent(Login login, ScramChallenge.Proof proof) {
             return login.tokenId().isPresent()
                     ? knows(login)
-                    : credentials
-                            .user(login.principal().getName(), mechanism)
-                            .filter(sent::isFor)
-                            .isPresent();
+                    : credentials.user(login.principal().getName(), mechanism).stream()
+                            .anyMatch(proof::isFor);
         }
 
-        private ScramCredential userKeys(String name) {
+        private List<ScramCredential> userKeys(String name) {
             ScramCredential decoy = credentials.decoy(name, mechanism);
-            Optional<ScramCredential> stored = credentials.user(name, mechanism);
-            claimed = stored.map(unused -> Login.ofUser(name, Login.NEVER));
-            failure = LoginFailure.ofUser(name, stored.isPresent());
-            return stored.orElse(decoy);
+            List<ScramCredential> stored = credentials.user(name, mechanism);
+            claimed = stored.isEmpty() ? Optional.empty() : Optional.of(Login.ofUser(name, Login.NEVER));
+            failure = LoginFailure.ofUser(name, claimed.isPresent());
+            return stored.isEmpty() ? List.of(decoy) : stored;
         }
 
         private ScramCredential tokenKeys(String id) {

@@ -19,10 +19,10 @@ public record ScramPasswords(Credentials credentials) implements PasswordLogin {
     /** A wrong password and an unknown user both cost one derivation for each mechanism. */
     @Override
     public Login check(String user, String password, Optional<X509Certificate> peer) throws LoginFailure {
-        Map<ScramMechanism, ScramCredential> stored = stored(user);
+        Map<ScramMechanism, List<ScramCredential>> stored = stored(user);
         if (!password.isEmpty()
                 && CHECKED.check(
-                        List.copyOf(stored.values()),
+                        all(stored),
                         password,
                         () -> stored.entrySet().stream()
                                 .anyMatch(one -> matches(one.getKey(), one.getValue(), password)))) {
@@ -33,7 +33,7 @@ public record ScramPasswords(Credentials credentials) implements PasswordLogin {
 
     /** Whether {@link #check} has accepted the password since the user's keys last changed. Derives no key. */
     public boolean remembers(String user, String password) {
-        return CHECKED.wasRight(List.copyOf(stored(user).values()), password);
+        return CHECKED.wasRight(all(stored(user)), password);
     }
 
     /** How many keys this process has derived to check passwords. */
@@ -41,26 +41,30 @@ public record ScramPasswords(Credentials credentials) implements PasswordLogin {
         return DERIVATIONS.sum();
     }
 
-    private Map<ScramMechanism, ScramCredential> stored(String user) {
-        Map<ScramMechanism, ScramCredential> stored = new EnumMap<>(ScramMechanism.class);
+    private Map<ScramMechanism, List<ScramCredential>> stored(String user) {
+        Map<ScramMechanism, List<ScramCredential>> stored = new EnumMap<>(ScramMechanism.class);
         for (ScramMechanism mechanism : ScramMechanism.values()) {
-            stored.put(
-                    mechanism, credentials.user(user, mechanism).orElseGet(() -> credentials.decoy(user, mechanism)));
+            List<ScramCredential> own = credentials.user(user, mechanism);
+            stored.put(mechanism, own.isEmpty() ? List.of(credentials.decoy(user, mechanism)) : own);
         }
         return stored;
     }
 
-    private static boolean matches(ScramMechanism mechanism, ScramCredential stored, String password) {
+    private static List<ScramCredential> all(Map<ScramMechanism, List<ScramCredential>> stored) {
+        return stored.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** The credentials have one salt, so one derivation serves all. */
+    private static boolean matches(ScramMechanism mechanism, List<ScramCredential> stored, String password) {
         DERIVATIONS.increment();
-        return MessageDigest.isEqual(
-                stored.storedKey(),
-                ScramDerivation.derive(mechanism, password, stored.salt(), stored.iterations())
-                        .storedKey());
+        ScramCredential current = stored.get(0);
+        byte[] derived = ScramDerivation.derive(mechanism, password, current.salt(), current.iterations())
+                .storedKey();
+        return stored.stream().anyMatch(one -> MessageDigest.isEqual(one.storedKey(), derived));
     }
 
     @Override
     public boolean knows(String user) {
-        return Stream.of(ScramMechanism.values())
-                .anyMatch(mechanism -> credentials.user(user, mechanism).isPresent());
+        return Stream.of(ScramMechanism.values()).anyMatch(mechanism -> credentials.hasUser(user, mechanism));
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
@@ -32,10 +33,11 @@ class ScramChallengeTest {
                 .hasMessageContaining("nonce");
     }
 
-    private static Optional<byte[]> logIn(String password, String nonceFormat) throws Exception {
+    private static Optional<ScramChallenge.Proof> logIn(String password, String nonceFormat) throws Exception {
         ScramFormatter formatter = new ScramFormatter(MECHANISM);
         ClientFirstMessage first = new ClientFirstMessage("alice", "client", Map.of());
-        ScramChallenge challenge = new ScramChallenge(MECHANISM, first, formatter.generateCredential("right", 4096));
+        ScramChallenge challenge =
+                new ScramChallenge(MECHANISM, first, List.of(formatter.generateCredential("right", 4096)));
         ServerFirstMessage received = new ServerFirstMessage(challenge.message());
         ClientFinalMessage last =
                 new ClientFinalMessage("n,,".getBytes(UTF_8), nonceFormat.formatted(received.nonce()));

@@ -21,6 +21,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirs
 import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ScramLoginsTest {
@@ -49,6 +50,22 @@ class ScramLoginsTest {
 
         assertThatThrownBy(() -> server.respond(proof)).hasMessageContaining("changed or removed");
         assertThat(server.login()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"new, 0, true", "old, 9223372036854775807, true", "old, 1, false", "other, 9223372036854775807, false"})
+    void acceptsAnOldPasswordUntilItsEnd(String password, long untilMs, boolean accepted) throws Exception {
+        Optional<ScramKeys> keys = Optional.of(RotatedKeys.of(MECHANISM, "old", "new", untilMs));
+        image = SecurityReplay.replay(image, new SecurityEvent.CredentialChanged("alice", MECHANISM, keys));
+        byte[] proof = prove("alice", password);
+
+        if (accepted) {
+            server.respond(proof);
+        } else {
+            assertThatThrownBy(() -> server.respond(proof)).isInstanceOf(LoginFailure.class);
+        }
+
+        assertThat(server.login().isPresent()).isEqualTo(accepted);
     }
 
     @Test

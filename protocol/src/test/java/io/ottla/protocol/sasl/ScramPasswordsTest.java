@@ -60,6 +60,23 @@ class ScramPasswordsTest {
         assertThat(derivationsToRefuse("nobody", "guess")).isZero();
     }
 
+    @Test
+    void anOldPasswordIsNotRememberedBeyondItsEnd() throws Exception {
+        ScramKeys keys = RotatedKeys.of(MECHANISM, "old", "new", Long.MAX_VALUE);
+        image = SecurityReplay.replay(
+                image, new SecurityEvent.CredentialChanged("alice", MECHANISM, Optional.of(keys)));
+        passwords.check("alice", "old", Optional.empty());
+        passwords.check("alice", "new", Optional.empty());
+        assertThat(derivationsToRefuse("alice", "guess")).isEqualTo(2);
+
+        Optional<ScramKeys> ended = Optional.of(keys.keeping(keys, 0, 1));
+        image = SecurityReplay.replay(image, new SecurityEvent.CredentialChanged("alice", MECHANISM, ended));
+
+        assertThat(passwords.remembers("alice", "old")).isFalse();
+        derivationsToRefuse("alice", "old");
+        passwords.check("alice", "new", Optional.empty());
+    }
+
     private long derivationsToRefuse(String user, String password) {
         long before = ScramPasswords.derivations();
         assertThatThrownBy(() -> passwords.check(user, password, Optional.empty()))

@@ -5,6 +5,7 @@ import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MirrorImage;
 import io.ottla.actors.metadata.TopicImage;
+import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
 import io.ottla.actors.metadata.tier.Copy;
 import io.ottla.actors.metadata.tier.TierEvent;
@@ -41,11 +42,14 @@ final class BackupDecisions {
         }
         TierChange.RestoreUser user = (TierChange.RestoreUser) change;
         ScramMechanism mechanism = ScramMechanism.forMechanismName(user.mechanism());
+        ScramKeys keys = image.allows(Capability.OLD_PASSWORDS)
+                ? user.keys()
+                : user.keys().withoutOld();
         return mechanism == null
                         || image.security().credential(user.name(), mechanism).isPresent()
                 ? List.of()
                 : List.of(new MetadataEvent.SecurityChanged(
-                        new SecurityEvent.CredentialChanged(user.name(), mechanism, Optional.of(user.keys()))));
+                        new SecurityEvent.CredentialChanged(user.name(), mechanism, Optional.of(keys))));
     }
 
     private static List<TierEvent> switched(MetadataImage image, TierChange.SwitchCopy wanted) {

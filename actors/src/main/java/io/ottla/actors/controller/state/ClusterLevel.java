@@ -30,6 +30,11 @@ public final class ClusterLevel {
             "Groups (ottla.token.groups.claim) need level " + Capability.TOKEN_GROUPS.level() + " of ottla.version,"
                     + " because older nodes ignore them: upgrade every node, then run 'ottla cluster level --raise'.";
 
+    /** The message for a cluster whose level is too low to keep an old password. It names the remedy. */
+    public static final String TOO_LOW_FOR_OLD_PASSWORDS =
+            "Keeping an old password needs level " + Capability.OLD_PASSWORDS.level()
+                    + " of ottla.version: upgrade every node, then run 'ottla cluster level --raise'.";
+
     private static final String KEY = Feature.OTTLA_VERSION.key();
     private static final int FIRST = Feature.OTTLA_VERSION.min();
     private static final int NEWEST = Feature.OTTLA_VERSION.max();

@@ -51,7 +51,7 @@ public final class ControllerDecisions {
     private final LogDecisions logs;
     private final DamageDecisions damages;
     private final ReassignmentDecisions reassignments;
-    private final SecurityDecisions security = new SecurityDecisions();
+    private final SecurityDecisions security;
     private final FirstLevel firstLevel = new FirstLevel();
     private final MoveThrottle moveThrottle = new MoveThrottle();
     private final Upkeep upkeep;
@@ -81,6 +81,7 @@ public final class ControllerDecisions {
         this.firstNodes = firstNodes;
         PartitionRules rules = new PartitionRules(
                 defaults.rules().minInSync(), defaults.rules().unclean(), reportedLogs, stallBook);
+        security = new SecurityDecisions(new UserDecisions(defaults.users()));
         stalls = new StallDecisions(rules);
         logs = new LogDecisions(rules, defaults.upkeep());
         damages = new DamageDecisions(rules);

@@ -2,6 +2,7 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.state.partition.PartitionRules;
 import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
+import io.ottla.actors.metadata.security.UserRules;
 
 /**
  * Defaults for values that a topic creation request or the metadata leaves unset.
@@ -13,6 +14,7 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
  * @param rules the rules for partitions whose topics set nothing
  * @param upkeep the settings of the controller's periodic work
  * @param room how many replicas and settings the nodes hold
+ * @param users who administers users
  */
 public record ControllerDefaults(
         int partitions,
@@ -20,7 +22,8 @@ public record ControllerDefaults(
         int maxPartitionsPerRequest,
         PartitionRules rules,
         UpkeepSettings upkeep,
-        MetadataRoom room) {
+        MetadataRoom room,
+        UserRules users) {
     /** The most partitions one request may create; Kafka's controller has the same bound. */
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
@@ -31,7 +34,14 @@ public record ControllerDefaults(
             int maxPartitionsPerRequest,
             PartitionRules rules,
             UpkeepSettings upkeep) {
-        this(partitions, replicationFactor, maxPartitionsPerRequest, rules, upkeep, MetadataRoom.UNLIMITED);
+        this(
+                partitions,
+                replicationFactor,
+                maxPartitionsPerRequest,
+                rules,
+                upkeep,
+                MetadataRoom.UNLIMITED,
+                UserRules.DEFAULT);
     }
 
     /** Defaults with Kafka's rules for everything else. */

@@ -23,6 +23,12 @@ final class SecurityDecisions {
     /** For this long a client that renews an expired token is told that it has expired, not that it is unknown. */
     static final long KEEP_EXPIRED_TOKEN_MS = 600_000;
 
+    private final UserDecisions users;
+
+    SecurityDecisions(UserDecisions users) {
+        this.users = users;
+    }
+
     /** Accepts all of these events or none. */
     Decision<Controller.SecurityResult> alter(MetadataImage image, List<SecurityEvent> change) {
         try {
@@ -70,9 +76,7 @@ final class SecurityDecisions {
         if (security.firstUser().isEmpty() && security.users().isEmpty()) {
             List<SecurityEvent> events = new ArrayList<>();
             events.add(new SecurityEvent.FirstUserNamed(user.name()));
-            user.credentials()
-                    .forEach((mechanism, keys) ->
-                            events.add(new SecurityEvent.CredentialChanged(user.name(), mechanism, Optional.of(keys))));
+            events.addAll(user.events());
             return events;
         }
         if (security.firstUser()
@@ -98,6 +102,7 @@ final class SecurityDecisions {
                 events.add(new MetadataEvent.SecurityChanged(event));
             }
         }
+        users.consequences(image, change).forEach(event -> events.add(new MetadataEvent.SecurityChanged(event)));
         return events;
     }
 

@@ -11,6 +11,7 @@ import io.ottla.actors.controller.state.upkeep.UpkeepSettings;
 import io.ottla.actors.metadata.ConfigResource;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
+import io.ottla.actors.metadata.security.UserRules;
 import io.ottla.limits.HeapAccount;
 import io.ottla.limits.HeapShare;
 import io.ottla.limits.Holder;
@@ -25,7 +26,9 @@ class MetadataRoomTest {
     private final HeapAccount heap = new HeapAccount(256 << 20);
     private final MetadataRoom room = new MetadataRoom(heap.tally(), 1);
     private final TopicDecisions topics = new TopicDecisions(
-            new ControllerDefaults(1, 1, 100_000, PartitionRules.DEFAULT, UpkeepSettings.DEFAULT, room), new Random(1));
+            new ControllerDefaults(
+                    1, 1, 100_000, PartitionRules.DEFAULT, UpkeepSettings.DEFAULT, room, UserRules.DEFAULT),
+            new Random(1));
 
     @Test
     void oneTeamFillsTheHeapWithPartitionsBeforeTheNodeHasCountedThemAndAnotherStillGetsSome() {

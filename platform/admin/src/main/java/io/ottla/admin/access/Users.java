@@ -13,6 +13,7 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.errors.DuplicateResourceException;
 
 /** Manages SCRAM credentials. The admin client derives the keys, so no broker gets the password. */
 public final class Users {
@@ -59,17 +60,26 @@ public final class Users {
 
     /** Creates or replaces these credentials. */
     public void store(String user, String password, List<ScramCredentialInfo> credentials) {
-        credentials.forEach(one -> alter(new UserScramCredentialUpsertion(user, one, password)));
+        alter(credentials.stream()
+                .<UserScramCredentialAlteration>map(one -> new UserScramCredentialUpsertion(user, one, password))
+                .toList());
     }
 
     /** Deletes these credentials. */
     public void delete(String user, List<ScramCredentialInfo> credentials) {
-        credentials.forEach(one -> alter(new UserScramCredentialDeletion(user, one.mechanism())));
+        alter(credentials.stream()
+                .<UserScramCredentialAlteration>map(one -> new UserScramCredentialDeletion(user, one.mechanism()))
+                .toList());
     }
 
-    /** The protocol allows one change per user in a request. */
-    private void alter(UserScramCredentialAlteration change) {
-        result(admin.alterUserScramCredentials(List.of(change)).all());
+    /** Ottla takes all changes of a user or none, so a refusal leaves the user whole. Kafka takes only one in a request. */
+    private void alter(List<UserScramCredentialAlteration> changes) {
+        try {
+            result(admin.alterUserScramCredentials(changes).all());
+        } catch (DuplicateResourceException onlyOne) {
+            changes.forEach(
+                    one -> result(admin.alterUserScramCredentials(List.of(one)).all()));
+        }
     }
 
     /** SCRAM-SHA-512 comes last, because the client itself may be logged in with it. */

@@ -44,6 +44,11 @@ record ReservedResource(
                     BrokerlessListing.RESOURCE::equals,
                     "Listing the nodes without a broker",
                     BrokerlessResource::describe),
+            local(PasswordResources.OLD::equals, "Listing old passwords", PasswordResources::describeOld),
+            local(
+                    name -> name.startsWith(PasswordResources.SALTS),
+                    "Reading a user's salts",
+                    PasswordResources::describeSalts),
             local(ReplicasResource::isNamed, "Counting a broker's replicas", ReplicasResource::describe),
             remote(DecommissionResource::isNamed, "Checking a decommission", DecommissionResource::describe),
             remote(BalanceRun.PLACE.name()::equals, "Reading the balancer's plan", BalanceResource::describe)

@@ -2,7 +2,10 @@ package io.ottla.protocol.api.security;
 
 import io.ottla.actors.metadata.security.ScramKeys;
 import io.ottla.actors.metadata.security.SecurityEvent;
+import io.ottla.actors.metadata.security.SecurityImage;
+import io.ottla.protocol.OwnField;
 import io.ottla.protocol.api.Repeated;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -46,8 +49,13 @@ final class CredentialAlterations {
         return user;
     }
 
+    /** Whether the replaced password is to stay valid for a time. */
+    boolean keepsOld() {
+        return upserted.stream().anyMatch(one -> keepMs(one).isPresent());
+    }
+
     /** The events, which hold derived keys only; throws an {@link ApiException} if a change is not valid. */
-    List<SecurityEvent> events() {
+    List<SecurityEvent> events(SecurityImage security, long nowMs) {
         requireAcceptable(!user.isEmpty(), "Username must not be empty");
         List<SecurityEvent.CredentialChanged> events = new ArrayList<>();
         deleted.forEach(
@@ -60,12 +68,25 @@ final class CredentialAlterations {
                     one.salt().length <= MAX_SALT_BYTES, "The salt is longer than " + MAX_SALT_BYTES + " bytes");
             requireAcceptable(one.saltedPassword().length > 0, "The salted password must not be empty");
             ScramKeys keys = ScramKeys.ofSaltedPassword(mechanism, one.salt(), one.saltedPassword(), one.iterations());
-            events.add(new SecurityEvent.CredentialChanged(user, mechanism, Optional.of(keys)));
+            ScramKeys stored = keepMs(one)
+                    .map(keepMs -> keeping(keys, security.credential(user, mechanism), nowMs, keepMs))
+                    .orElse(keys);
+            events.add(new SecurityEvent.CredentialChanged(user, mechanism, Optional.of(stored)));
         }
         if (!Repeated.names(events, SecurityEvent.CredentialChanged::mechanism).isEmpty()) {
             throw new DuplicateResourceException("A user credential cannot be altered twice in the same request");
         }
         return List.copyOf(events);
+    }
+
+    private static Optional<Long> keepMs(AlterUserScramCredentialsRequestData.ScramCredentialUpsertion upsertion) {
+        return OwnField.of(upsertion, Long.BYTES).map(ByteBuffer::getLong);
+    }
+
+    private static ScramKeys keeping(ScramKeys keys, Optional<ScramKeys> replaced, long nowMs, long keepMs) {
+        requireAcceptable(keepMs > 0 && keepMs <= Long.MAX_VALUE - nowMs, "The time of the old password is not valid");
+        requireAcceptable(replaced.isPresent(), "The user has no password to keep");
+        return keys.keeping(replaced.orElseThrow(), nowMs, nowMs + keepMs);
     }
 
     private static ScramMechanism mechanism(byte code) {
