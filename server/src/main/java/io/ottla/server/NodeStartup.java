@@ -29,6 +29,7 @@ import io.ottla.server.certificates.OwnCertificate;
 import io.ottla.server.folders.DataFolders;
 import io.ottla.server.folders.FoundFolders;
 import io.ottla.server.folders.OpenDisks;
+import io.ottla.server.folders.RecoveredUser;
 import io.ottla.server.health.BrokerHealth;
 import io.ottla.server.health.BrokerlessHealth;
 import io.ottla.server.http.HttpFronts;
@@ -86,6 +87,7 @@ final class NodeStartup {
     /** What a node has before its broker starts. */
     private record Admitted(
             Optional<FirstUser> firstUser,
+            Optional<RecoveredUser> recovered,
             Optional<ClusterTls> tls,
             PortSecurity security,
             KafkaPort port,
@@ -131,6 +133,7 @@ final class NodeStartup {
         settings.conventionalHttp(options).forEach(HttpFronts::requireFree);
         FoundFolders found = FoundFolders.look(options.dataDir(), settings);
         QuorumFolder.requireKnownVersion(found.journal());
+        Optional<RecoveredUser> recovered = RecoveredUser.find(found.journal());
         Optional<OwnCertificate> own = OwnCertificate.issue(options, settings.broker());
         Optional<ClusterTls> tls = NodeCertificate.load(settings.broker());
         Optional<? extends SSLEngineProvider> clusterPort =
@@ -168,7 +171,11 @@ final class NodeStartup {
                         security),
                 membership.address());
         return new Admitted(
-                options.firstUser().or(() -> own.flatMap(OwnCertificate::administrator)),
+                // A cluster that has lost its administrator may refuse a node that names it as the first user.
+                recovered.isPresent()
+                        ? Optional.empty()
+                        : options.firstUser().or(() -> own.flatMap(OwnCertificate::administrator)),
+                recovered,
                 tls,
                 security,
                 port,
@@ -228,6 +235,7 @@ final class NodeStartup {
         if (!secured) {
             security.start(Broker.of(broker));
         }
+        node.recovered().ifPresent(user -> user.store(Broker.of(broker).controller()));
         KafkaPorts.serve(node.port(), broker, security, metrics, started.contracts());
         if (!isBrokerless()) {
             tiers.start();

@@ -3,6 +3,7 @@ package io.ottla.server.folders;
 import io.ottla.actors.journal.JournalDamagedException;
 import io.ottla.actors.journal.NewerJournalException;
 import io.ottla.actors.journal.QuorumRecovery;
+import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.server.lifecycle.StartFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 /** Repairs of a data folder whose node does not run. */
 public final class StoppedNode {
@@ -22,6 +24,26 @@ public final class StoppedNode {
      * @throws StartFailure if the node runs, or has no intact copy of the journal
      */
     public static String recoverQuorum(Path dataDir, boolean execute) {
+        return locked(dataDir, journal -> {
+            QuorumRecovery.Found found = QuorumRecovery.run(journal, execute);
+            return "voters " + found.voters() + ", last entry " + found.lastIndex() + " of epoch " + found.lastEpoch();
+        });
+    }
+
+    /**
+     * Leaves a user's new credentials for the node's next start. The user is asked for once the folder has been checked.
+     *
+     * @throws StartFailure if the node runs
+     */
+    public static void recoverUser(Path dataDir, Supplier<FirstUser> user) {
+        var unused = locked(dataDir, journal -> RecoveredUser.write(journal, user.get()));
+    }
+
+    private interface Repair<T> {
+        T run(Path journal) throws IOException;
+    }
+
+    private static <T> T locked(Path dataDir, Repair<T> repair) {
         Instant began = Instant.now();
         Path journal = dataDir.resolve("quorum");
         try {
@@ -33,9 +55,7 @@ public final class StoppedNode {
             }
             FolderLock lock = FolderLock.take(journal);
             try (lock) {
-                QuorumRecovery.Found found = QuorumRecovery.run(journal, execute);
-                return "voters " + found.voters() + ", last entry " + found.lastIndex() + " of epoch "
-                        + found.lastEpoch();
+                return repair.run(journal);
             } finally {
                 FolderOwner.restore(journal, 1, began);
             }

@@ -10,10 +10,16 @@ import io.ottla.server.address.HostAndPort;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.options.JoinOptions;
 import io.ottla.server.options.NodeOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that share a cluster key, and those that do not fit them. */
 @Tag("nodes")
@@ -127,6 +135,69 @@ class ClusterKeyTest {
     }
 
     @Test
+    void oneStoppedNodeOfThreeGivesAWayBackIn() throws Exception {
+        Map<String, String> secured = Map.of(KEY, key("cluster.key").toString());
+        Node first = start(options("1", secured));
+        start(joining(first, "2", secured));
+        Node third = start(joining(first, "3", secured));
+        String trust = " --tls-ca " + root.resolve("1/certificates/ca.pem") + " -b " + first.kafka();
+        Path password = Files.writeString(root.resolve("password"), "found again");
+        String login = " --login admin --login-password-file " + password + trust;
+        String recover = "user recover admin --password-file " + password + " --data " + root.resolve("3");
+        CapturedCli.expect(1, "user list" + login);
+        CapturedCli.expect(1, recover);
+
+        third.close();
+        CapturedCli.expect(0, recover);
+        start(joining(first, "3", secured));
+
+        await().atMost(PATIENCE).untilAsserted(() -> CapturedCli.expect(0, "user list" + login));
+        assertThat(root.resolve("3/quorum/recovered-user")).doesNotExist();
+        assertThat(CapturedCli.expect(1, "user delete admin" + login)).contains("last administrator");
+        assertThat(CapturedCli.expect(0, "user list" + login)).contains("SCRAM-SHA-256,SCRAM-SHA-512");
+    }
+
+    /** With a plaintext listener first, the console's own client has no login. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "PLAINTEXT://127.0.0.1:0,"})
+    void withoutAclsOnlyTheAdministratorChangesOthersOnBothPorts(String plaintext) throws Exception {
+        Node node = start(options("1", Map.of())
+                .withSettings(Map.of(
+                        "ottla.roles", "broker,console",
+                        "listeners", plaintext + "SASL_PLAINTEXT://127.0.0.1:0",
+                        "sasl.enabled.mechanisms", "SCRAM-SHA-512"))
+                .withFirstUser(FirstUser.of("admin", "secret")));
+        assertThat(post(node, "admin", "users", "alice")).startsWith("200");
+
+        assertThat(post(node, "alice", "users/password", "admin")).startsWith("403");
+        assertThat(post(node, "alice", "users", "bob")).startsWith("403");
+        assertThat(post(node, "alice", "users/password", "alice")).startsWith("200");
+        assertThat(post(node, "admin", "users/delete", "admin")).startsWith("4").contains("last administrator");
+        Path password = Files.writeString(root.resolve("password"), "secret");
+        String login = plaintext.isEmpty() ? " --login alice --login-password-file " + password : "";
+        assertThat(CapturedCli.expect(1, "user delete admin -b " + node.kafka() + login))
+                .contains("super.users")
+                .doesNotContain("acl add");
+        assertThat(post(node, "admin", "users/delete", "alice")).startsWith("200");
+        assertThat(post(node, "alice", "users/password", "alice")).startsWith("401");
+    }
+
+    /** The status and the body of the console's answer. Every password is "secret". */
+    private static String post(Node node, String caller, String path, String user) throws Exception {
+        String login = Base64.getEncoder().encodeToString((caller + ":secret").getBytes(StandardCharsets.UTF_8));
+        HttpResponse<String> response = HttpClient.newHttpClient()
+                .send(
+                        HttpRequest.newBuilder(URI.create(node.httpUrl() + "/console/api/" + path))
+                                .header("Authorization", "Basic " + login)
+                                .header("Content-Type", "application/json")
+                                .POST(HttpRequest.BodyPublishers.ofString(
+                                        "{\"name\":\"" + user + "\",\"password\":\"secret\"}"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body();
+    }
+
+    @Test
     void aRefusedStartCreatesNothing() {
         String start = "start --data " + root.resolve("new") + " --akka 127.0.0.1:0 --http 127.0.0.1:0 --check";
 
@@ -134,6 +205,10 @@ class ClusterKeyTest {
         assertThat(CapturedCli.expect(2, start + " --secure " + root.resolve("absent")))
                 .contains("does not exist");
         CapturedCli.expect(0, start + " --kafka 0.0.0.0:0 --insecure");
+        String signed = start
+                + " --set ottla.http.bearer.jwks.url=http://127.0.0.1:26999/keys --set ottla.http.bearer.jwt.issuer=shop";
+        assertThat(CapturedCli.expect(2, signed)).contains("ottla.http.bearer.jwt.audience");
+        CapturedCli.expect(0, signed + " --set ottla.http.bearer.allow.unverified.audience=true");
         CapturedCli.expect(0, start + " --kafka 0.0.0.0:0 --advertise node1 --secure " + key("cluster.key"));
         assertThatThrownBy(() ->
                         start(options("new", Map.of(KEY, root.resolve("absent").toString()))))

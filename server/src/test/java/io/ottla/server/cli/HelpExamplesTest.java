@@ -32,7 +32,7 @@ class HelpExamplesTest {
 
     /** They run until they are stopped, listen at a fixed address, or need a stopped node, a lost cluster or a worker's process. */
     private static final Pattern ONLY_PARSED = Pattern.compile(
-            "ottla (dev|start|(mirror|streams) run|cluster (invite|recover)|connect (create|start|plugins)|tier .*CLUSTER_ID)\\b.*");
+            "ottla (dev|start|(mirror|streams) run|cluster (invite|recover)|user recover|connect (create|start|plugins)|tier .*CLUSTER_ID)\\b.*");
 
     /** The node lacks what these commands act on. Its refusal shows that they have reached it. */
     private static final Map<String, String> REFUSALS = Map.of(

@@ -1,17 +1,29 @@
 package io.ottla.server.cli.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.ottla.actors.metadata.security.FirstUser;
+import io.ottla.admin.Units;
+import io.ottla.admin.access.OldPasswords;
 import io.ottla.admin.access.Users;
+import io.ottla.clients.BrokerConnections;
 import io.ottla.server.cli.command.CommandFailure;
 import io.ottla.server.cli.command.CommandGroup;
 import io.ottla.server.cli.command.EachOf;
+import io.ottla.server.cli.command.UsageError;
 import io.ottla.server.cli.options.ClusterOptions;
 import io.ottla.server.cli.options.Passwords;
 import io.ottla.server.cli.output.Console;
 import io.ottla.server.cli.output.OutputOptions;
 import io.ottla.server.cli.output.Table;
 import io.ottla.server.cli.output.Words;
+import io.ottla.server.folders.StoppedNode;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +35,27 @@ import picocli.CommandLine.Parameters;
 /** {@code ottla user}. */
 @Command(name = "user", description = "Add, list and delete users, and change their passwords.")
 public final class UserCommand extends CommandGroup {
+    private static final Duration MAX_KEEP = Duration.ofDays(3_650);
+
     private final Console console;
 
     public UserCommand(Console console) {
         this.console = console;
+    }
+
+    /** A line of {@code user list}. */
+    record Row(
+            String name,
+            List<String> mechanisms,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String oldPasswordUntil) {
+        static Row of(Users.User user, @Nullable Instant until) {
+            return new Row(
+                    user.name(),
+                    user.mechanisms(),
+                    until == null ? null : until.truncatedTo(ChronoUnit.SECONDS).toString());
+        }
     }
 
     /** A user and the source of the new password. */
@@ -60,26 +89,77 @@ public final class UserCommand extends CommandGroup {
     }
 
     @Command(name = "password", description = "Change a user's password.")
-    void password(@Mixin NewPassword given, @Mixin ClusterOptions cluster) {
+    void password(
+            @Mixin NewPassword given,
+            @Option(
+                            names = "--keep-old",
+                            paramLabel = "TIME",
+                            description = "Keep the old password valid for this time, such as 7d.")
+                    @Nullable
+                    String keepOld,
+            @Mixin ClusterOptions cluster) {
+        Optional<Duration> keep = Optional.ofNullable(keepOld).map(UserCommand::keepTime);
         try (Admin admin = cluster.admin()) {
             List<ScramCredentialInfo> existing = credentials(admin, cluster, given.user);
-            new Users(admin).store(given.user, given.read(), existing);
+            String password = given.read();
+            if (keep.isEmpty()) {
+                new Users(admin).store(given.user, password, existing);
+            } else {
+                try (BrokerConnections brokers = new BrokerConnections(cluster.clientSettings(Map.of()))) {
+                    new OldPasswords(admin).change(brokers, given.user, password, existing, keep.get());
+                }
+            }
         }
         console.out().println("changed the password of " + given.user);
     }
 
-    @Command(name = "list", description = "List the users.")
-    void list(@Mixin ClusterOptions cluster, @Mixin OutputOptions output) {
-        List<Users.User> rows;
-        try (Admin admin = cluster.admin()) {
-            rows = new Users(admin).list();
+    /** A number without a unit is refused, because 7 could mean days as well as seconds. */
+    private static Duration keepTime(String text) {
+        long seconds = text.matches("[-+]?\\d+") ? 0 : Units.seconds("--keep-old", text);
+        if (seconds <= 0 || seconds > MAX_KEEP.toSeconds()) {
+            throw new UsageError("--keep-old takes a time with a unit, from 1s to " + MAX_KEEP.toDays() + "d");
         }
-        Table table = new Table("USER", "MECHANISMS");
-        rows.forEach(row -> table.row(row.name(), Words.commas(row.mechanisms())));
-        output.print(console.out(), rows, table::print);
+        return Duration.ofSeconds(seconds);
     }
 
-    @Command(name = "delete", description = "Delete users. Their ACLs and quotas remain.")
+    @Command(name = "recover", description = "Give a user a new password on a stopped node, when nobody can log in.")
+    void recover(
+            @Mixin NewPassword given,
+            @Option(names = "--data", required = true, paramLabel = "DIR", description = "The node's data folder.")
+                    Path data) {
+        Users.checkName(given.user);
+        StoppedNode.recoverUser(data, () -> FirstUser.of(given.user, given.read()));
+        console.out().println("the next start of this node sets the password of " + given.user);
+    }
+
+    @Command(name = "list", description = "List the users.")
+    void list(@Mixin ClusterOptions cluster, @Mixin OutputOptions output) {
+        List<Row> rows;
+        try (Admin admin = cluster.admin()) {
+            List<Users.User> users = new Users(admin).list();
+            Map<String, Instant> ends = new OldPasswords(admin).ends();
+            rows = users.stream()
+                    .map(user -> Row.of(user, ends.get(user.name())))
+                    .toList();
+        }
+        output.print(console.out(), rows, table(rows)::print);
+    }
+
+    private static Table table(List<Row> rows) {
+        if (rows.stream().allMatch(row -> row.oldPasswordUntil() == null)) {
+            Table table = new Table("USER", "MECHANISMS");
+            rows.forEach(row -> table.row(row.name(), Words.commas(row.mechanisms())));
+            return table;
+        }
+        Table table = new Table("USER", "MECHANISMS", "OLD PASSWORD UNTIL");
+        rows.forEach(
+                row -> table.row(row.name(), Words.commas(row.mechanisms()), Words.orDash(row.oldPasswordUntil())));
+        return table;
+    }
+
+    @Command(
+            name = "delete",
+            description = "Delete users, and end their connections and tokens. Their ACLs and quotas remain.")
     void delete(
             @Parameters(arity = "1..*", paramLabel = "USER", description = "The users.") List<String> names,
             @Mixin ClusterOptions cluster) {

@@ -1,5 +1,6 @@
 package io.ottla.server.cli.command;
 
+import io.ottla.actors.metadata.security.UserRules;
 import io.ottla.web.Futures;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -70,6 +71,9 @@ public final class FailureMessages {
         }
         if (cause instanceof AuthenticationException) {
             return Optional.of("authentication failed (" + oneLine(cause) + "); " + LOGIN_ADVICE);
+        }
+        if (cause instanceof AuthorizationException && oneLine(cause).startsWith(UserRules.WITHOUT_ACLS)) {
+            return Optional.of("access denied (" + oneLine(cause) + ")");
         }
         if (cause instanceof AuthorizationException) {
             return Optional.of("access denied (" + oneLine(cause) + "); an administrator can grant it with '"

@@ -125,6 +125,37 @@ class SecureCommandsTest {
     }
 
     @Test
+    void keepsAnOldPasswordUntilAnotherChange() throws IOException {
+        Path old = Files.writeString(folder.resolve("old"), "öld");
+        Path current = Files.writeString(folder.resolve("current"), "current");
+        String change = "user password carol --password-file " + current + as("admin");
+        String overHttp = "schema list --registry https://" + node.http();
+        run(0, "user add carol --password-file " + old + as("admin"));
+        for (String time : List.of("7", "0s", "soon", "9999w")) {
+            assertThat(run(2, change + " --keep-old " + time)).contains("--keep-old");
+        }
+
+        run(0, change + " --keep-old 7d");
+
+        for (Path password : List.of(old, current)) {
+            run(0, "topic list" + login("carol", password));
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> CapturedCli.expect(0, overHttp + login("carol", password)));
+        }
+        assertThat(run(0, "user list" + as("admin")))
+                .contains("OLD PASSWORD UNTIL")
+                .containsPattern("carol .* \\d{4}-.*Z");
+        assertThat(run(0, "user list --json" + as("admin"))).containsOnlyOnce("oldPasswordUntil");
+
+        run(0, change);
+
+        assertThat(run(1, "topic list" + login("carol", old))).contains("authentication failed");
+        CapturedCli.expect(1, overHttp + login("carol", old));
+        assertThat(run(0, "user list" + as("admin"))).doesNotContain("OLD PASSWORD");
+    }
+
+    @Test
     void deletesDenialsOnlyOnRequest() {
         run(0, "acl add --user alice --topic shop --prefixed --producer" + as("admin"));
         run(0, "acl add --user alice --topic shop --prefixed --operation alter-configs --deny" + as("admin"));
