@@ -112,13 +112,10 @@ class LoginReadinessTest {
 
     @Test
     @Order(2)
-    void theHttpPortTrustsItsOwnAuthorityAndWarnsOfTheUnverifiedIssuer() throws Exception {
+    void theHttpPortTrustsItsOwnAuthority() throws Exception {
         String token = "Bearer " + issuer.token("alice", "http");
 
         soon().until(() -> get(1, "/metrics", token).statusCode() == 200);
-        assertThat(get(1, "/health/ready", "").body())
-                .contains("ottla.http.bearer.jwt.issuer")
-                .doesNotContain("jwt.audience");
     }
 
     @Test

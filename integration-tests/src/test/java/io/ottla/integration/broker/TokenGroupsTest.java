@@ -292,8 +292,7 @@ class TokenGroupsTest {
                     .containsExactly(
                             "User:admin CreateAcl " + acl,
                             "User:sso:erin CreateTopic logged with partitions=1, replicas=1",
-                            "User:admin ChangeUser logged with SCRAM-SHA-256=(hidden)",
-                            "User:admin ChangeUser logged with SCRAM-SHA-512=(hidden)",
+                            "User:admin ChangeUser logged with SCRAM-SHA-256=(hidden), SCRAM-SHA-512=(hidden)",
                             "User:admin DeleteAcl " + acl);
             assertThat(log.about(token.tokenInfo().tokenId()))
                     .satisfiesExactly(
