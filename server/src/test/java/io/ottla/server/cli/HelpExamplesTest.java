@@ -32,7 +32,7 @@ class HelpExamplesTest {
 
     /** They run until they are stopped, listen at a fixed address, or need a stopped node, a lost cluster or a worker's process. */
     private static final Pattern ONLY_PARSED = Pattern.compile(
-            "ottla (dev|start|(mirror|streams) run|cluster (invite|recover)|user recover|connect (create|start|plugins)|tier .*CLUSTER_ID)\\b.*");
+            "ottla (dev|start|(mirror|streams) run|(cluster|user) recover|connect (create|start|plugins)|tier .*CLUSTER_ID)\\b.*");
 
     /** The node lacks what these commands act on. Its refusal shows that they have reached it. */
     private static final Map<String, String> REFUSALS = Map.of(
@@ -96,7 +96,7 @@ class HelpExamplesTest {
                 "{\"type\":\"record\",\"name\":\"Payment\",\"fields\":[{\"name\":\"amount\",\"type\":\"int\"}]}");
         file("alice.password", "a long password");
         file("east.properties", "security.protocol=PLAINTEXT");
-        List.of("undo.json", "certificates")
+        List.of("undo.json", "certificates", "cluster.key")
                 .forEach(name -> REPLACEMENTS.put(name, folder.resolve(name).toString()));
         Path log = Files.createDirectories(folder.resolve("offline/data/orders-0"));
         Files.createFile(log.resolveSibling(".lock"));
