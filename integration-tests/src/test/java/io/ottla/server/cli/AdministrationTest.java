@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.admin.Partitions;
 import io.ottla.integration.SmallClusters;
-import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.options.SecureDefaults;
 import io.ottla.testkit.OttlaCluster;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -78,7 +78,7 @@ class AdministrationTest {
                 .set("auto.leader.rebalance.enable", "false")
                 .set("transaction.partition.verification.enable", "false")
                 .set("ottla.http.basic.users.file", users.toString())
-                .set("authorizer.class.name", FailureMessages.STANDARD_AUTHORIZER)
+                .set("authorizer.class.name", SecureDefaults.AUTHORIZER)
                 .set("super.users", "User:admin;User:ANONYMOUS")
                 .start();
         operator = new Operator(cluster);

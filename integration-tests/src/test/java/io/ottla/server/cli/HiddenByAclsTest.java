@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.admin.Visibility;
 import io.ottla.integration.SmallClusters;
-import io.ottla.server.cli.command.FailureMessages;
+import io.ottla.server.options.SecureDefaults;
 import io.ottla.testkit.OttlaCluster;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +48,7 @@ class HiddenByAclsTest {
                 .brokers(2)
                 .set("ottla.balance.mode", "plan")
                 .set("ottla.metadata.voters", "1")
-                .set("authorizer.class.name", FailureMessages.STANDARD_AUTHORIZER)
+                .set("authorizer.class.name", SecureDefaults.AUTHORIZER)
                 .set("allow.everyone.if.no.acl.found", "true")
                 .start();
         operator = new Operator(cluster);

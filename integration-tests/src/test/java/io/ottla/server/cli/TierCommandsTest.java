@@ -7,8 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ottla.integration.metrics.ShownWarnings;
 import io.ottla.integration.tier.TieredTopic;
-import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.cli.output.Console;
+import io.ottla.server.options.SecureDefaults;
 import io.ottla.testkit.OttlaCluster;
 import io.ottla.web.Json;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class TierCommandsTest {
     }
 
     private OttlaCluster.Builder withAcls() throws IOException {
-        return nodes().set("authorizer.class.name", FailureMessages.STANDARD_AUTHORIZER)
+        return nodes().set("authorizer.class.name", SecureDefaults.AUTHORIZER)
                 .set("super.users", "User:admin;User:ANONYMOUS");
     }
 

@@ -1,5 +1,6 @@
 package io.ottla.server.listeners;
 
+import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.metadata.Endpoints;
 import io.ottla.actors.metadata.MetadataCache;
@@ -40,8 +41,7 @@ public final class InternalListener {
 
     /** Whether an anonymous client may be refused something that a node needs. */
     public static boolean checksRights(BrokerSettings settings) {
-        return NodeCertificate.folder(settings).isPresent()
-                || !settings.getString("authorizer.class.name").isBlank();
+        return NodeCertificate.folder(settings).isPresent() || Authorizers.enforcesAcls(settings);
     }
 
     /** Where nodes reach it, given the bound addresses of all listeners. It is bound last. */

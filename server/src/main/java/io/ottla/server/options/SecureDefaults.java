@@ -25,7 +25,8 @@ public final class SecureDefaults {
     /** The administrator, unless {@code --first-user} names another. */
     public static final String ADMINISTRATOR = "admin";
 
-    private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+    /** The value of {@code authorizer.class.name} that switches ACLs on. */
+    public static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     private SecureDefaults() {}
 

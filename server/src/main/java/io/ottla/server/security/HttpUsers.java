@@ -1,5 +1,6 @@
 package io.ottla.server.security;
 
+import io.ottla.actors.access.Authorizers;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.access.Operation;
 import io.ottla.actors.access.Resource;
@@ -45,8 +46,7 @@ public final class HttpUsers implements ClusterUsers {
         this.broker = broker;
         this.security = security;
         this.requiresLogin = HttpAccess.authenticates(settings);
-        this.acceptsPasswords = Exposure.anyListenerAuthenticates(settings)
-                || !settings.getString("authorizer.class.name").isBlank();
+        this.acceptsPasswords = Exposure.anyListenerAuthenticates(settings) || Authorizers.enforcesAcls(settings);
         // On a SASL_SSL listener a certificate is no login, so it is none here.
         this.acceptsCertificates =
                 tls.map(listener -> listener.protocol() == SecurityProtocol.SSL).orElse(true);

@@ -3,8 +3,8 @@ package io.ottla.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ottla.server.Node;
-import io.ottla.server.cli.command.FailureMessages;
 import io.ottla.server.options.NodeOptions;
+import io.ottla.server.options.SecureDefaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +27,8 @@ class FewRightsTest {
     /** The caller may read orders, describe payments, and do nothing with audit and the subject orders-value. */
     @BeforeAll
     static void start() throws IOException {
-        Map<String, String> acls = Map.of(
-                "authorizer.class.name", FailureMessages.STANDARD_AUTHORIZER, "allow.everyone.if.no.acl.found", "true");
+        Map<String, String> acls =
+                Map.of("authorizer.class.name", SecureDefaults.AUTHORIZER, "allow.everyone.if.no.acl.found", "true");
         cluster = new OnNode(
                 Node.start(NodeOptions.dev(folder.resolve("node")).onFreePorts().withSettings(acls)), folder);
         for (String topic : List.of("orders", "payments", "audit")) {

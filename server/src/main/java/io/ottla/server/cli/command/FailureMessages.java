@@ -1,6 +1,7 @@
 package io.ottla.server.cli.command;
 
 import io.ottla.actors.metadata.security.UserRules;
+import io.ottla.server.options.SecureDefaults;
 import io.ottla.web.Futures;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,7 +24,6 @@ public final class FailureMessages {
     public static final String LOGIN_ADVICE = "give valid credentials with --login USER or --client-config FILE";
     public static final String TRUST_ADVICE =
             "give the CA's certificate with --tls-ca FILE, or use --client-config FILE";
-    public static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
     private FailureMessages() {}
 
@@ -81,7 +81,7 @@ public final class FailureMessages {
         }
         if (cause instanceof SecurityDisabledException) {
             return Optional.of(
-                    "ACLs are switched off; start the nodes with authorizer.class.name=" + STANDARD_AUTHORIZER);
+                    "ACLs are switched off; start the nodes with authorizer.class.name=" + SecureDefaults.AUTHORIZER);
         }
         return Optional.empty();
     }
