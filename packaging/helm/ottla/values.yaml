@@ -66,7 +66,13 @@ update:
   # For the pods of hooks, such as one that keeps a service mesh's sidecar away.
   hookAnnotations: {}
 
+# By default all ports have TLS, logins and ACLs. A hook creates the Secret NAME-key with the cluster key, if it is missing.
 security:
+  # A Secret of your own, with cluster.key and ca.pem from `ottla cluster key`. No hook creates one then.
+  keySecret: ""
+  # Runs without a cluster key. Whoever reaches a pod can then read and delete all data.
+  insecure: false
+  # The next two together replace the cluster key. One alone needs "insecure".
   # A Secret with ca.pem and node.pem from `ottla cluster certificates`. All ports then speak TLS.
   certificatesSecret: ""
   # A Secret with the key "password". Clients then log in with SCRAM-SHA-512, and ACLs apply.
@@ -90,11 +96,11 @@ external:
   annotations: {}
   # With LoadBalancer, the networks that may connect, such as 192.0.2.0/24. Empty: all.
   sourceRanges: []
-  # A Secret with tls.crt and tls.key for these clients. Empty: node.pem.
+  # A Secret with tls.crt and tls.key for these clients. Empty: the node's own certificate.
   tlsSecret: ""
-  # Allows outside access without security.passwordSecret. Whoever reaches it can then read and delete all data.
+  # Allows outside access without logins. Whoever reaches it can then read and delete all data.
   acceptUnauthenticated: false
-  # Ends the warning about outside access without security.certificatesSecret, where records travel in clear.
+  # Ends the warning about outside access without TLS, where records travel in clear.
   acceptUnencrypted: false
 
 racks:
@@ -122,7 +128,7 @@ monitoring:
   rules: false
   # The labels by which your Prometheus selects both.
   labels: {}
-  # With security.passwordSecret: a Secret with "username" and "password" of a user who may describe the cluster.
+  # A Secret with "username" and "password" of a user who may describe the cluster. Only an open cluster needs none.
   loginSecret: ""
 
 ports:

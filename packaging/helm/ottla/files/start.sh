@@ -2,6 +2,12 @@
 # Starts a node with the given arguments, and adds those that Kubernetes cannot put together.
 set -euo pipefail
 
+# Commands of `kubectl exec` log in with this file.
+if [[ -n ${PROFILE_OPTIONS:-} ]]; then
+  # shellcheck disable=SC2086 # The options are several words.
+  XDG_CONFIG_HOME=${OTTLA_CLIENT_CONFIG%/ottla/profiles/*} ottla profile add admin --replace $PROFILE_OPTIONS >/dev/null
+fi
+
 if [[ -n ${HOLD_FILE:-} ]] && grep -qsxF "$POD_NAME" "$HOLD_FILE"; then
   echo "the value 'hold' names $POD_NAME, so it runs no node. To start the node, take the name out and delete the pod"
   touch "$HELD_FILE"

@@ -17,20 +17,36 @@
 {{- if and (.Values.serviceAccount).name (.Values.serviceAccount).annotations }}
   {{- fail "serviceAccount.annotations has no effect with serviceAccount.name: annotate that account yourself" }}
 {{- end }}
+{{- include "ottla.checkUpgrade" . }}
+{{- include "ottla.checkSecurity" . }}
 {{- include "ottla.eachGroup" (list . "ottla.checkSettings") }}
 {{- include "ottla.eachGroup" (list . "ottla.checkMemory") }}
 {{- include "ottla.checkExternal" . }}
 {{- include "ottla.checkMonitoring" . }}
-{{- include "ottla.checkUpgrade" . }}
 {{- include "ottla.checkClaims" . }}
 {{- include "ottla.checkStrategy" . }}
+{{- end }}
+
+{{- define "ottla.checkSecurity" -}}
+{{- $security := .Values.security }}
+{{- range $name := list "insecure" "certificatesSecret" "passwordSecret" }}
+  {{- if and $security.keySecret (get $security $name) }}
+    {{- fail (printf "security.keySecret gives all ports TLS and logins: remove it, or security.%s" $name) }}
+  {{- end }}
+{{- end }}
+{{- if and (ne (empty $security.certificatesSecret) (empty $security.passwordSecret)) (not $security.insecure) }}
+  {{- fail "only one of security.certificatesSecret and security.passwordSecret leaves a port open: set both or neither, or set security.insecure=true" }}
+{{- end }}
+{{- if and (include "ottla.keySecret" .) (ne $security.admin "admin") }}
+  {{- fail "security.admin needs security.passwordSecret: the user of a cluster key is admin" }}
+{{- end }}
 {{- end }}
 
 {{- define "ottla.checkSettings" -}}
 {{- $given := include "ottla.givenSettings" . | fromJson }}
 {{- $owned := list "node.id" "broker.id" "broker.rack" "advertised.listeners" "log.dir" "log.dirs" "metadata.log.dir"
   "ottla.advertised.host" "ottla.akka.listener" "ottla.http.listener" "ottla.cluster.join" "ottla.cluster.bootstrap-expect"
-  "ottla.cluster.certificates" }}
+  "ottla.cluster.certificates" "ottla.cluster.key.file" }}
 {{- range concat $owned (include "ottla.derivedSettings" . | fromJson | keys) }}
   {{- if hasKey $given . }}
     {{- fail (printf "settings has %s, which the chart sets from its other values: remove it" .) }}
@@ -54,14 +70,14 @@
   {{- if or $external.host $external.tlsSecret $external.annotations }}
     {{- fail "external has a host, a tlsSecret or annotations, but external.type is none: choose NodePort or LoadBalancer" }}
   {{- end }}
-{{- else if not (or .Values.security.passwordSecret $external.acceptUnauthenticated) }}
-  {{- fail "outside access without a login lets everybody read and delete all data: set security.passwordSecret, or external.acceptUnauthenticated" }}
+{{- else if not (or (include "ottla.hasLogins" .) $external.acceptUnauthenticated) }}
+  {{- fail "outside access without a login lets everybody read and delete all data: remove security.insecure, or set external.acceptUnauthenticated" }}
 {{- end }}
 {{- if and $external.sourceRanges (ne $external.type "LoadBalancer") }}
   {{- fail "external.sourceRanges has no effect unless external.type is LoadBalancer" }}
 {{- end }}
-{{- if and $external.tlsSecret (not .Values.security.certificatesSecret) }}
-  {{- fail "external.tlsSecret needs security.certificatesSecret, which switches TLS on" }}
+{{- if and $external.tlsSecret (not (include "ottla.caSecret" .)) }}
+  {{- fail "external.tlsSecret needs TLS: remove security.insecure, or set security.certificatesSecret" }}
 {{- end }}
 {{- $known := ternary "\\{(id|nodeIP|nodeName)\\}" "\\{id\\}" (eq $external.type "NodePort") }}
 {{- if regexReplaceAll $known $external.host "" | regexMatch "[^A-Za-z0-9.-]" }}
@@ -77,17 +93,17 @@
 {{- if and $monitoring.rules (not $monitoring.podMonitor) }}
   {{- fail "monitoring.rules needs monitoring.podMonitor, whose job the rules name" }}
 {{- end }}
-{{- if and $monitoring.podMonitor .Values.security.passwordSecret (not $monitoring.loginSecret) }}
-  {{- fail "with security.passwordSecret, /metrics needs a login: set monitoring.loginSecret" }}
+{{- if and $monitoring.podMonitor (include "ottla.hasLogins" .) (not $monitoring.loginSecret) }}
+  {{- fail "/metrics needs a login: set monitoring.loginSecret, or security.insecure=true for an open cluster" }}
 {{- end }}
 {{- end }}
 
-{{/* Nodes with and without certificates cannot talk to each other, and only a new cluster creates the first user. */}}
+{{/* Nodes with different kinds of security cannot talk to each other. */}}
 {{- define "ottla.checkUpgrade" -}}
 {{- $wanted := include "ottla.security" . }}
 {{- $running := include "ottla.running" . | fromJson | dig "metadata" "annotations" "ottla.io/security" $wanted }}
 {{- if ne $running $wanted }}
-  {{- fail (printf "a rolling update cannot change security from %s to %s: see \"Secure a running cluster\" in docs/kubernetes.md" $running $wanted) }}
+  {{- fail (printf "the cluster runs with %s and the values give %s, but %s" $running $wanted (include "ottla.securityChange" .)) }}
 {{- end }}
 {{- end }}
 
@@ -119,7 +135,7 @@
 {{/* Unsafe values that the chart still takes because 0.2.0 did, one a line, for one group. */}}
 {{- define "ottla.warnings" -}}
 {{- $external := .Values.external }}
-{{- if not (or .Brokerless (eq $external.type "none") .Values.security.certificatesSecret $external.acceptUnencrypted) }}
+{{- if not (or .Brokerless (eq $external.type "none") (include "ottla.caSecret" .) $external.acceptUnencrypted) }}
 WARNING: records and logins of outside clients are not encrypted. Set security.certificatesSecret, or external.acceptUnencrypted.
 {{- end }}
 {{- with include "ottla.workersDoNotFit" . }}

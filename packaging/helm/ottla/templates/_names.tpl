@@ -12,6 +12,13 @@
 {{ include "ottla.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* All names of a group's service, with commas. */}}
+{{- define "ottla.groupHosts" -}}
+{{- $name := include "ottla.group" . }}
+{{- $inNamespace := printf "%s.%s" $name .Release.Namespace }}
+{{- list $name $inNamespace (print $inNamespace ".svc") (print $inNamespace ".svc." .Values.clusterDomain) | join "," }}
+{{- end }}
+
 {{/* The first three pods at a port: (list $ PORT). Further pods do not change the list, so adding one restarts nobody. */}}
 {{- define "ottla.firstPods" -}}
 {{- $root := first . -}}

@@ -51,12 +51,7 @@
 - {name: data, mountPath: /var/lib/ottla}
 - {name: config, mountPath: /etc/ottla/config, readOnly: true}
 - {name: tmp, mountPath: /tmp}
-{{- if .Values.security.certificatesSecret }}
-- {name: certificates, mountPath: /etc/ottla/certificates, readOnly: true}
-{{- end }}
-{{- if .Values.security.passwordSecret }}
-- {name: admin, mountPath: /etc/ottla/admin, readOnly: true}
-{{- end }}
+{{- include "ottla.securityMounts" . }}
 {{- range $number, $secret := include "ottla.secrets" . | fromJsonArray }}
 - {name: secret-{{ $number }}, mountPath: /etc/ottla/secrets/{{ $secret }}, readOnly: true}
 {{- end }}
@@ -69,12 +64,7 @@
 {{- define "ottla.volumes" -}}
 - name: tmp
   emptyDir: {}
-{{- with .Values.security.certificatesSecret }}
-{{ include "ottla.secretVolume" (list "certificates" . "ca.pem" "node.pem") }}
-{{- end }}
-{{- with .Values.security.passwordSecret }}
-{{ include "ottla.secretVolume" (list "admin" . "password") }}
-{{- end }}
+{{- include "ottla.securityVolumes" (list . "ca.pem" "node.pem") }}
 {{- range $number, $secret := include "ottla.secrets" . | fromJsonArray }}
 {{ include "ottla.secretVolume" (list (printf "secret-%d" $number) $secret) }}
 {{- end }}

@@ -45,6 +45,23 @@ annotations: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
 
+{{/* A hook runs on the machines that the nodes may run on. */}}
+{{- define "ottla.hookAffinity" -}}
+{{- with (.Values.affinity).nodeAffinity -}}
+affinity:
+  nodeAffinity: {{- toYaml . | nindent 4 }}
+{{- end }}
+{{- end }}
+
+{{/* What files/api.sh needs to call the API server. */}}
+{{- define "ottla.accountVolume" -}}
+- name: account
+  projected:
+    sources:
+      - serviceAccountToken: {path: token, expirationSeconds: 600}
+      - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+{{- end }}
+
 {{/* A Secret as a volume that only the pod's group can read: (list VOLUME SECRET KEY...). Without keys it has all. */}}
 {{- define "ottla.secretVolume" -}}
 - name: {{ index . 0 }}
@@ -67,9 +84,4 @@ annotations: {{- toYaml . | nindent 2 }}
 {{/* The StatefulSet that runs now, as JSON. Empty at an installation, and where Helm renders without a cluster. */}}
 {{- define "ottla.running" -}}
 {{ lookup "apps/v1" "StatefulSet" .Release.Namespace (include "ottla.name" .) | toJson }}
-{{- end }}
-
-{{/* The kinds of security, which a rolling update cannot change. */}}
-{{- define "ottla.security" -}}
-certificates={{ not (empty .Values.security.certificatesSecret) }},users={{ not (empty .Values.security.passwordSecret) }}
 {{- end }}

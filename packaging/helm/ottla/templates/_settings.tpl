@@ -28,21 +28,22 @@
 {{- define "ottla.givenSettings" -}}
 {{- $given := dict }}
 {{- include "ottla.flatten" (list $given "" .Values.settings) }}
-{{- $name := include "ottla.group" . }}
-{{- $inNamespace := printf "%s.%s" $name .Release.Namespace }}
 {{- $factor := get $given "default.replication.factor" | default "3" }}
 {{- $defaults := dict
   "default.replication.factor" $factor
   "min.insync.replicas" (ternary "2" "1" (ge (min $factor .Values.replicas) 3))
   "ottla.shutdown.drain.ms" "5000"
-  "ottla.http.hosts" (list $name $inNamespace (print $inNamespace ".svc") (print $inNamespace ".svc." .Values.clusterDomain) | join ",") }}
+  "ottla.http.hosts" (include "ottla.groupHosts" .) }}
+{{- if .Values.security.insecure }}
+  {{- $_ := set $defaults "ottla.insecure.accepted" "true" }}
+{{- end }}
 {{- mergeOverwrite $defaults $given | toJson }}
 {{- end }}
 
 {{/* The settings that follow from other values, as JSON. */}}
 {{- define "ottla.derivedSettings" -}}
 {{- $security := .Values.security }}
-{{- $protocol := print (ternary "" "SASL_" (empty $security.passwordSecret)) (ternary "PLAINTEXT" "SSL" (empty $security.certificatesSecret)) }}
+{{- $protocol := print (ternary "" "SASL_" (empty (include "ottla.hasLogins" .))) (ternary "PLAINTEXT" "SSL" (empty (include "ottla.caSecret" .))) }}
 {{- $listeners := list (printf "CLIENTS://0.0.0.0:%d" (int .Values.ports.kafka)) }}
 {{- if ne .Values.external.type "none" }}
   {{- $listeners = append $listeners (printf "EXTERNAL://0.0.0.0:%d" (int .Values.ports.external)) }}
@@ -55,19 +56,19 @@
 {{- if $security.passwordSecret }}
   {{- $_ := set $all "authorizer.class.name" "org.apache.kafka.metadata.authorizer.StandardAuthorizer" }}
 {{- end }}
-{{- if not (and $security.passwordSecret $security.certificatesSecret) }}
-  {{- $_ := set $all "ottla.insecure.accepted" "true" }}
+{{- if include "ottla.keySecret" . }}
+  {{- $_ := set $all "ottla.cluster.key.file" "/etc/ottla/key/cluster.key" }}
 {{- end }}
 {{- if $security.certificatesSecret }}
   {{- $_ := set $all "ottla.cluster.certificates" "/etc/ottla/certificates" }}
   {{- $_ := set $all "listener.name.clients.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
-  {{- if .Values.external.tlsSecret }}
-    {{- $folder := print "/etc/ottla/secrets/" .Values.external.tlsSecret }}
-    {{- $_ := set $all "listener.name.external.ssl.keystore.key" (printf "${dir:%s:tls.key}" $folder) }}
-    {{- $_ := set $all "listener.name.external.ssl.keystore.certificate.chain" (printf "${dir:%s:tls.crt}" $folder) }}
-  {{- else if ne .Values.external.type "none" }}
+  {{- if and (ne .Values.external.type "none") (not .Values.external.tlsSecret) }}
     {{- $_ := set $all "listener.name.external.ssl.keystore.location" "/etc/ottla/certificates/node.pem" }}
   {{- end }}
+{{- end }}
+{{- with .Values.external.tlsSecret }}
+  {{- $_ := set $all "listener.name.external.ssl.keystore.key" (printf "${dir:/etc/ottla/secrets/%s:tls.key}" .) }}
+  {{- $_ := set $all "listener.name.external.ssl.keystore.certificate.chain" (printf "${dir:/etc/ottla/secrets/%s:tls.crt}" .) }}
 {{- end }}
 {{- with (.Values.backup).url }}
   {{- $_ := set $all "ottla.backup.enable" "true" }}
@@ -93,8 +94,16 @@
 {{/* server.properties. It is the same for all pods, and for any number of them from three on. */}}
 {{- define "ottla.properties" -}}
 {{- $all := mergeOverwrite (include "ottla.givenSettings" . | fromJson) (include "ottla.derivedSettings" . | fromJson) }}
-{{- if .Values.security.passwordSecret }}
+{{- if include "ottla.hasLogins" . }}
   {{- include "ottla.addTo" (list $all "sasl.enabled.mechanisms" "," "SCRAM-SHA-512") }}
+{{- end }}
+{{- if include "ottla.keySecret" . }}
+  {{- /* A node adds the names that it advertises, also the outside one. The PodMonitor calls every node by the brokers' service. */}}
+  {{- range append (include "ottla.groupHosts" . | splitList ",") (include "ottla.service" .) }}
+    {{- include "ottla.addTo" (list $all "ottla.ssl.hosts" "," .) }}
+  {{- end }}
+{{- end }}
+{{- if .Values.security.passwordSecret }}
   {{- include "ottla.addTo" (list $all "super.users" ";" (print "User:" .Values.security.admin)) }}
 {{- end }}
 {{- if hasKey $all "config.providers.dir.class" }}
@@ -108,6 +117,6 @@
 {{/* http or https. */}}
 {{- define "ottla.scheme" -}}
 {{- $given := include "ottla.givenSettings" . | fromJson }}
-{{- $shared := and .Values.security.certificatesSecret (ne (get $given "ottla.http.ssl.listener") "none") }}
+{{- $shared := and (include "ottla.caSecret" .) (ne (get $given "ottla.http.ssl.listener") "none") }}
 {{- if or $shared (get $given "ottla.http.ssl.keystore.location") }}https{{ else }}http{{ end }}
 {{- end }}

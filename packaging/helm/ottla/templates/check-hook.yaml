@@ -39,10 +39,7 @@ spec:
       {{- if or (.Values.serviceAccount).name (lookup "v1" "ServiceAccount" .Release.Namespace (include "ottla.account" .)) }}
       serviceAccountName: {{ include "ottla.account" . }}
       {{- end }}
-      {{- with (.Values.affinity).nodeAffinity }}
-      affinity:
-        nodeAffinity: {{- toYaml . | nindent 10 }}
-      {{- end }}
+      {{- include "ottla.hookAffinity" . | nindent 6 }}
       restartPolicy: Never
       {{- with .Values.initContainers }}
       initContainers: {{- toYaml . | nindent 8 }}

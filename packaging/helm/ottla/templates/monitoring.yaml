@@ -20,7 +20,7 @@ spec:
         - {action: replace, targetLabel: job, replacement: {{ quote $job }}}
         # A pod's address changes at each restart.
         - {action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name]}
-      {{- with .Values.security.certificatesSecret }}
+      {{- with include "ottla.caSecret" . }}
       tlsConfig:
         serverName: {{ include "ottla.service" $ }}
         ca:

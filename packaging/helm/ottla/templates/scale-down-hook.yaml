@@ -1,6 +1,5 @@
 {{- /* Only an upgrade that removes pods has the hook, so that any other can repair a cluster that is down. */}}
 {{- $running := include "ottla.running" . | fromJson | dig "spec" "replicas" 0 | int }}
-{{- $security := .Values.security }}
 {{- with untilStep (int .Values.replicas) $running 1 -}}
 apiVersion: batch/v1
 kind: Job
@@ -29,31 +28,17 @@ spec:
             - check
           args:
             - --bootstrap={{ include "ottla.firstPods" (list $ $.Values.ports.kafka) }}
-            {{- if $security.certificatesSecret }}
-            - --tls-ca=/etc/ottla/certificates/ca.pem
-            {{- end }}
-            {{- if $security.passwordSecret }}
-            - --login={{ $security.admin }}
-            - --login-password-file=/etc/ottla/admin/password
+            {{- range include "ottla.credentials" $ | fromJsonArray }}
+            - {{ . }}
             {{- end }}
           resources:
             requests: {cpu: 100m, memory: 384Mi}
             limits: {memory: 384Mi}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
-            {{- if $security.certificatesSecret }}
-            - {name: certificates, mountPath: /etc/ottla/certificates, readOnly: true}
-            {{- end }}
-            {{- if $security.passwordSecret }}
-            - {name: admin, mountPath: /etc/ottla/admin, readOnly: true}
-            {{- end }}
+            {{- include "ottla.securityMounts" $ | indent 12 }}
       volumes:
         - name: tmp
           emptyDir: {}
-        {{- with $security.certificatesSecret }}
-        {{- include "ottla.secretVolume" (list "certificates" . "ca.pem") | nindent 8 }}
-        {{- end }}
-        {{- with $security.passwordSecret }}
-        {{- include "ottla.secretVolume" (list "admin" . "password") | nindent 8 }}
-        {{- end }}
+        {{- include "ottla.securityVolumes" (list $ "ca.pem") | indent 8 }}
 {{- end }}

@@ -90,6 +90,14 @@ spec:
             {{- if $readsNode }}
             - {name: RACK_FILE, value: /tmp/rack}
             {{- end }}
+            {{- if include "ottla.hasClientConfig" . }}
+            {{- $host := print "$(POD_NAME)." (include "ottla.domain" .) }}
+            - {name: OTTLA_CLIENT_CONFIG, value: /tmp/ottla/profiles/admin.properties}
+            - name: PROFILE_OPTIONS
+              value: >-
+                --bootstrap={{ $host }}:{{ .Values.ports.kafka }} --url={{ $scheme }}://{{ $host }}:{{ .Values.ports.http }}
+                {{ include "ottla.credentials" . | fromJsonArray | join " " }}
+            {{- end }}
             {{- include "ottla.env" . | nindent 12 }}
           ports:
             {{- range $port, $number := .Values.ports }}
@@ -131,11 +139,7 @@ spec:
         {{- include "ottla.volumes" . | nindent 8 }}
         {{- if $readsNode }}
         # Only the init container gets the token.
-        - name: account
-          projected:
-            sources:
-              - serviceAccountToken: {path: token, expirationSeconds: 600}
-              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+        {{- include "ottla.accountVolume" . | nindent 8 }}
         {{- end }}
   {{- if .Brokerless }}
         - name: data
