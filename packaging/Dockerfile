@@ -14,9 +14,11 @@ RUN make -C /src dist
 
 FROM runtime
 COPY --from=build /src/target/ottla /opt/ottla
+COPY packaging/entrypoint.sh /opt/ottla/
 ENV PATH=/opt/ottla/bin:$PATH
 # The class data archive is made here, so that no container runs a second JVM for it.
 RUN useradd --uid 10001 --user-group --no-create-home ottla \
+ && chmod 755 /opt/ottla/entrypoint.sh \
  && install -d -o ottla -g ottla /var/lib/ottla \
  && OTTLA_ARCHIVE=now ottla --version
 USER 10001
@@ -26,5 +28,4 @@ EXPOSE 9092 8080 2551
 # With TLS the port speaks HTTPS, and its certificate need not name the loopback address.
 HEALTHCHECK --interval=10s --start-period=60s CMD curl -fsS --noproxy '*' http://127.0.0.1:8080/health/ready \
     || curl -fsSk --noproxy '*' https://127.0.0.1:8080/health/ready
-ENTRYPOINT ["ottla"]
-CMD ["start", "--kafka", "0.0.0.0:9092", "--http", "0.0.0.0:8080", "--advertise", "localhost"]
+ENTRYPOINT ["/opt/ottla/entrypoint.sh"]

@@ -28,8 +28,8 @@ x-node: &node
     - --set=listener.security.protocol.map=CONTAINERS:PLAINTEXT,HOST:PLAINTEXT
     - --set=default.replication.factor=3
     - --set=min.insync.replicas=2
-    # The ports are published on loopback only.
-    - --set=ottla.insecure.accepted=true
+    # No port needs a login, so each service publishes its ports on 127.0.0.1 only.
+    - --insecure
 
 services:
   ottla-1:
