@@ -105,6 +105,12 @@
 {{- if ne $running $wanted }}
   {{- fail (printf "the cluster runs with %s and the values give %s, but %s" $running $wanted (include "ottla.securityChange" .)) }}
 {{- end }}
+{{- /* Pods keep running when their StatefulSet is replaced, as for larger volumes. */}}
+{{- with and (include "ottla.keySecret" .) (lookup "v1" "Pod" .Release.Namespace (print (include "ottla.name" .) "-0")) }}
+  {{- if not (contains "/etc/ottla/key" (toJson .spec.containers)) }}
+    {{- fail (printf "the pod %s runs without a cluster key, and %s" .metadata.name (include "ottla.securityChange" $)) }}
+  {{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Kubernetes refuses any change to the claims of a StatefulSet, but only after Helm has changed other objects. */}}
