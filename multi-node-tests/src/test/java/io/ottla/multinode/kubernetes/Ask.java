@@ -10,34 +10,35 @@ import java.util.stream.Stream;
 final class Ask {
     private Ask() {}
 
-    /** A node's setting, through its plain HTTP port. */
+    /** A node's setting, through its HTTP port. */
     static String setting(Namespace namespace, int id, String name) {
-        String clusters = "http://" + namespace.pod(id).address("http") + "/v3/clusters";
-        String cluster =
-                Json.parse(curl(clusters).output()).at("/data/0/cluster_id").asText();
-        return Json.parse(curl(clusters + "/" + cluster + "/brokers/" + id + "/configs/" + name)
-                        .output())
+        String clusters = service(namespace, "ottla") + "/v3/clusters";
+        String cluster = Json.parse(https(namespace, namespace.pod(id), clusters, "--user", namespace.login()))
+                .at("/data/0/cluster_id")
+                .asText();
+        String setting = clusters + "/" + cluster + "/brokers/" + id + "/configs/" + name;
+        return Json.parse(https(namespace, namespace.pod(id), setting, "--user", namespace.login()))
                 .path("value")
                 .asText();
     }
 
-    /** The topics and the status code, from a caller that checks the certificate against the service's name. */
-    static String https(Namespace namespace, String... options) {
-        String[] address = namespace.pod(0).address("http").split(":");
-        String service = "ottla." + namespace.folder().getFileName() + ".svc.cluster.local:" + address[1];
-        List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of(
-                "--cacert",
-                namespace.folder().resolve("ca/ca.pem").toString(),
-                "--resolve",
-                service + ":" + address[0]));
-        all.addAll(List.of("--write-out", "%{http_code}", "https://" + service + "/topics"));
-        return curl(all.toArray(String[]::new)).output();
+    /** The topics and the status code, through the brokers' service. */
+    static String topics(Namespace namespace, String... options) {
+        String[] all = Stream.concat(Stream.of(options), Stream.of("--write-out", "%{http_code}"))
+                .toArray(String[]::new);
+        return https(namespace, namespace.pod(0), service(namespace, "ottla") + "/topics", all);
     }
 
-    private static ClientProcess curl(String... words) {
-        return ClientProcess.command(Stream.concat(Stream.of("curl", "-sS", "--noproxy", "*"), Stream.of(words))
-                .toList());
+    static String service(Namespace namespace, String name) {
+        return name + "." + namespace.folder().getFileName() + ".svc.cluster.local";
+    }
+
+    /** A pod's answer to a caller that checks the certificate against the host in {@code hostAndPath}. */
+    static String https(Namespace namespace, Pod pod, String hostAndPath, String... options) {
+        List<String> all = new ArrayList<>(List.of("curl", "-sS", "--noproxy", "*", "https://" + hostAndPath));
+        all.addAll(List.of("--cacert", namespace.ca().toString(), "--connect-to", "::" + pod.address("http")));
+        all.addAll(List.of(options));
+        return ClientProcess.command(all).output();
     }
 
     static JsonNode describe(Namespace namespace) {

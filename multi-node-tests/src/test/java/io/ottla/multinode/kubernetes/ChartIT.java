@@ -46,14 +46,18 @@ class ChartIT {
     }
 
     @Test
-    void aPlainClusterGrowsWithoutRestartsAndShrinksOnlyByAnEmptyNode() {
-        try (Namespace namespace = namespace("plain")) {
-            namespace.set("external.type=NodePort", "external.acceptUnauthenticated=true", "update.skipCheck=true");
+    void theDefaultClusterIsClosedAndGrowsWithoutRestartsAndShrinksOnlyByAnEmptyNode() {
+        try (Namespace namespace = namespace("usual")) {
+            namespace.set("external.type=NodePort", "update.skipCheck=true");
             namespace.deploy(3);
             assertThat(namespace.pod(0).passes("startupProbe")).isTrue();
             assertThat(namespace.pod(0).passes("livenessProbe")).isTrue();
             assertGuardsItsPods(namespace);
             assertAdvertisesItsNodePort(namespace, 2);
+            assertThat(namespace.pod(0).openPorts()).isEmpty();
+            assertThat(namespace.ottla("connect", "list").run().exitCode())
+                    .as("a command of the HTTP port")
+                    .isZero();
 
             namespace.deploy(4);
             assertThat(namespace.stopped()).isEmpty();
@@ -85,6 +89,28 @@ class ChartIT {
     }
 
     @Test
+    void theKeyIsCreatedOnceAndOutlivesTheRelease() {
+        try (Namespace namespace = namespace("key")) {
+            namespace.runOnlyHooks();
+            assertSucceeds(namespace.helm());
+            JsonNode secret = namespace.get("/api/v1", "secrets/ottla-key");
+            assertThat(Folders.read(namespace.ca())).contains("CERTIFICATE").doesNotContain("PRIVATE KEY", "Password");
+
+            // The check hook reads the key.
+            assertSucceeds(namespace.helm("settings.num.partitions=6"));
+            assertThat(namespace.helm("security.insecure=true").err()).contains("cannot change security");
+            assertThat(namespace.helm("security.keySecret=other").err()).contains("cannot change security");
+            assertThat(namespace
+                            .get("/apis/rbac.authorization.k8s.io/v1", "rolebindings")
+                            .get("items"))
+                    .isEmpty();
+            namespace.uninstall();
+
+            assertThat(namespace.get("/api/v1", "secrets/ottla-key")).isEqualTo(secret);
+        }
+    }
+
+    @Test
     void theReleasedChartIsUpgradedAndABadValueChangesNothing() {
         try (Namespace namespace = namespace("upgraded")) {
             namespace.runOnlyHooks();
@@ -94,6 +120,15 @@ class ChartIT {
             JsonNode released = statefulSet(namespace);
             JsonNode maps = namespace.get("/api/v1", "configmaps/ottla");
 
+            assertThat(namespace.helm(Helm.CHART, List.of("--reuse-values")).err())
+                    .contains("security.insecure=true");
+            assertThat(namespace.helm(chartThatSeesNoCluster(), List.of()).err())
+                    .contains("pre-upgrade hooks failed");
+            assertThat(namespace.hookLogs()).contains("security.insecure=true");
+            assertThat(namespace.get("/api/v1", "secrets").findValuesAsText("name"))
+                    .doesNotContain("ottla-key");
+
+            namespace.setOpen(true);
             assertThat(namespace.helm("storage.size=2Ti").err()).contains("from 1536Gi to 2Ti", "Grow the volumes");
             assertThat(namespace.helm("storage.className=").err()).contains("cannot change storage.className");
             assertThat(namespace.helm("settings.num.partition=6").err()).contains("pre-upgrade hooks failed");
@@ -112,6 +147,9 @@ class ChartIT {
             assertThat(namespace.get("/api/v1", "configmaps/ottla").get("data"))
                     .as("the files of the pods that are not updated yet")
                     .isEqualTo(maps.get("data"));
+
+            orphanThePods(namespace);
+            assertThat(namespace.helm("security.insecure=false").err()).contains("runs without a cluster key");
         }
     }
 
@@ -121,6 +159,7 @@ class ChartIT {
         try (Namespace namespace = namespace("strategy")) {
             namespace.runOnlyHooks();
             assertSucceeds(namespace.helm(Helm.releasedChart(dir), List.of()));
+            namespace.setOpen(true);
             namespace.set("update.skipCheck=true");
             awaitPendingPods(namespace);
             assertThat(namespace.helm("update.strategy=OnDelete").err()).contains("--cascade=orphan");
@@ -166,7 +205,6 @@ class ChartIT {
     @Tag("long")
     void aNodeWithoutABrokerServesHttpAndReturnsOnAnEmptyFolder() {
         try (Namespace namespace = namespace("services")) {
-            namespace.secure();
             namespace.set(
                     "replicas=1", "services.replicas=1", "external.type=NodePort", "external.firstNodePort=31190");
             assertSucceeds(namespace.helm());
@@ -180,12 +218,14 @@ class ChartIT {
             assertThat(Ask.racks(namespace)).hasSize(1);
             assertThat(namespace.ottla("cluster", "describe").output()).contains("1000", "registry");
             namespace.ottla("topic", "create", "orders").output();
-            String url = "https://"
-                    + Objects.requireNonNull(namespace.servicesPod(0)).address("http") + "/topics";
-            await().untilAsserted(() -> assertThat(
-                            ClientProcess.command("curl", "-sk", "--noproxy", "*", "--user", "admin:admin-secret", url)
-                                    .output())
-                    .contains("orders"));
+            Pod pod = Objects.requireNonNull(namespace.servicesPod(0));
+            // The PodMonitor calls it by the name of the brokers' service.
+            for (String service : List.of("ottla-services", "ottla")) {
+                String topics = Ask.service(namespace, service) + "/topics";
+                await().untilAsserted(() -> assertThat(Ask.https(namespace, pod, topics, "--user", namespace.login()))
+                        .contains("orders"));
+            }
+            assertThat(pod.openPorts()).isEmpty();
         }
     }
 
@@ -194,7 +234,7 @@ class ChartIT {
     void aSecuredClusterServesOutsidersWhoLogIn() {
         try (Namespace namespace = namespace("secured")) {
             int replicas = Form.of(2, 3);
-            namespace.secure();
+            namespace.useCertificates();
             Path outsideCa = createOutsideCertificate(namespace);
             namespace.set(
                     "racks.from=nodeLabel",
@@ -220,10 +260,11 @@ class ChartIT {
                             "-Djdk.net.hosts.file=" + namespace.folder().resolve("dns/hosts"))
                     .input("tea\n")
                     .output();
-            assertThat(Ask.https(namespace, "--user", "admin:admin-secret"))
+            assertThat(Ask.topics(namespace, "--user", "admin:admin-secret"))
                     .contains("orders")
                     .endsWith("200");
-            assertThat(Ask.https(namespace)).endsWith("401");
+            assertThat(Ask.topics(namespace)).endsWith("401");
+            assertThat(namespace.pod(0).openPorts()).isEmpty();
             namespace.pod(1).preStop().output();
 
             assertThat(namespace.helm("replicas=1").exitCode()).isNotZero();
@@ -239,6 +280,7 @@ class ChartIT {
     @Tag("long")
     void oneNodeGrowsToThreeAndTheFirstRejoinsFromAnEmptyDisk() {
         try (Namespace namespace = namespace("growing")) {
+            namespace.setOpen(true);
             namespace.deploy(1);
             String cluster = Ask.describe(namespace).get("clusterId").asText();
             namespace.ottla("produce", "orders").input("tea\n").output();
@@ -338,26 +380,35 @@ class ChartIT {
     @Tag("long")
     void aRunningClusterIsSecuredByAFullStop() {
         try (Namespace namespace = namespace("securing")) {
+            namespace.setOpen(true);
             namespace.set("update.waitSeconds=20");
             namespace.deploy(3);
             namespace.ottla("produce", "orders").input("tea\n").output();
-            namespace
-                    .ottla("user", "add", "admin", "--password-file", "/dev/stdin")
-                    .input("admin-secret\n")
-                    .output();
+            assertThat(namespace.pod(0).openPorts()).hasSize(3);
 
-            namespace.secure();
+            namespace.setOpen(false);
             namespace.delete("/apis/apps/v1", "statefulsets/ottla");
             namespace.until("the stop", ready -> namespace.stopped().size() == 3);
             namespace.deploy(3);
 
             assertThat(namespace.ottla("tail", "orders").output()).isEqualTo("tea\n");
-            assertThat(Ask.https(namespace)).endsWith("401");
+            assertThat(Ask.topics(namespace)).endsWith("401");
         }
     }
 
     private static Namespace namespace(String name) {
         return new Namespace(Objects.requireNonNull(plane), name, Containers.WITHOUT_IMAGE);
+    }
+
+    /** The chart as Argo CD renders it. */
+    private static Path chartThatSeesNoCluster() {
+        Path copy = dir.resolve("blind");
+        ClientProcess.command("cp", "-RP", Helm.CHART.toString(), copy.toString())
+                .output();
+        for (Path file : Folders.files(copy.resolve("templates"))) {
+            Folders.write(file, Folders.read(file).replace("lookup \"", "pick (dict) \""));
+        }
+        return copy;
     }
 
     private static void awaitPendingPods(Namespace namespace) {
@@ -422,6 +473,10 @@ class ChartIT {
                 .containsExactly(id);
         assertThat(Ask.setting(namespace, id, "advertised.listeners"))
                 .endsWith(",EXTERNAL://" + Pod.MACHINE_IP + ":" + service.at("/ports/0/nodePort"));
+        assertThat(Ask.https(
+                        namespace, namespace.pod(id), Pod.MACHINE_IP + "/v3/clusters", "--user", namespace.login()))
+                .as("the answer to a caller that expects the outside address in the certificate")
+                .contains("cluster_id");
     }
 
     /** A Secret of the type that certificate managers make, from a CA of its own. Returns that CA's certificate. */

@@ -41,12 +41,12 @@ class ChartValuesIT {
             resources.limits.memory=300M | below 384Mi
             heap=2g | heap 2g needs a resources.limits.memory of 3730Mi
             heap=1g,env[0].name=OTTLA_HEAP_OPTS | both set the heap
-            external.type=NodePort | outside access without a login
+            external.type=NodePort,security.insecure=true | outside access without a login
             external.host=kafka.test | external.type is none
-            external.type=NodePort,security.passwordSecret=p,external.host=kafka.test:1 | without a port
-            external.type=NodePort,security.passwordSecret=p,external.tlsSecret=t | needs security.certificatesSecret
-            external.type=LoadBalancer,security.passwordSecret=p,external.host=kafka.test | put {id} into external.host
-            external.type=LoadBalancer,security.passwordSecret=p,external.host=k{id}.{nodeIP} | with NodePort {nodeIP}
+            external.type=NodePort,external.host=kafka.test:1 | without a port
+            external.type=NodePort,security.insecure=true,security.passwordSecret=p,external.tlsSecret=t | needs TLS
+            external.type=LoadBalancer,external.host=kafka.test | put {id} into external.host
+            external.type=LoadBalancer,external.host=k{id}.{nodeIP} | with NodePort {nodeIP}
             networkPolicy.enabled=false,networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8 | no effect without
             podLabels.app\\.kubernetes\\.io/name=x | by which the chart selects
             connectWorkers=3 | resources.limits.memory of 2944Mi
@@ -56,7 +56,12 @@ class ChartValuesIT {
             external.sourceRanges={10.0.0.0/8} | no effect unless external.type is LoadBalancer
             serviceAccount.name=a,serviceAccount.annotations.b=c | annotate that account yourself
             monitoring.rules=true | needs monitoring.podMonitor
-            monitoring.podMonitor=true,security.passwordSecret=p | set monitoring.loginSecret
+            monitoring.podMonitor=true | set monitoring.loginSecret
+            security.passwordSecret=p | set security.insecure=true
+            security.certificatesSecret=c | set security.insecure=true
+            security.keySecret=k,security.insecure=true | remove it, or security.insecure
+            security.keySecret=k,security.passwordSecret=p | remove it, or security.passwordSecret
+            security.admin=root | security.admin needs security.passwordSecret
             """)
     void refusesValuesAndNamesTheCause(String values, String cause) {
         ClientProcess.Result result = template("{}", values).run();
@@ -92,6 +97,43 @@ class ChartValuesIT {
     }
 
     @Test
+    void theDefaultIsSecuredAndRendersTheSameTwice() {
+        String rendered = template("{}").output();
+
+        assertThat(rendered)
+                .contains("ottla.cluster.key.file=", "CLIENTS:SASL_SSL", "name: ottla-create-key")
+                .doesNotContain("ottla.insecure.accepted")
+                .isEqualTo(template("{}").output());
+        assertThat(rendered.lines()
+                        .map(String::strip)
+                        .filter(line -> line.matches("(resources|resourceNames|verbs): \\[.*")))
+                .containsExactly(
+                        "resources: [secrets]",
+                        "verbs: [create]",
+                        "resources: [statefulsets]",
+                        "resourceNames: [ottla]",
+                        "verbs: [get]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            security.keySecret=own | secretName: "own" | ottla.insecure.accepted
+            security.insecure=true | ottla.insecure.accepted=true | ottla.cluster.key.file
+            security.certificatesSecret=c,security.passwordSecret=p | security: certificates=true,users=true | ottla.insecure.accepted
+            """)
+    void otherKindsOfSecurityCreateNoKey(String values, String present, String absent) {
+        assertThat(template("{}", values).output()).contains(present).doesNotContain("name: ottla-create-key", absent);
+    }
+
+    @Test
+    void theUsersOwnClientConfigAndNamesHold() {
+        assertThat(template("{env: [{name: OTTLA_CLIENT_CONFIG, value: /own}], settings: {ottla.ssl.hosts: own.test}}")
+                        .output())
+                .contains("ottla.ssl.hosts=own.test,ottla,")
+                .doesNotContain("admin.properties");
+    }
+
+    @Test
     void oneValueMakesTheClusterDurable() {
         assertThat(template("backup: {url: 's3://bucket/ottla', keySecret: backup}")
                         .output())
@@ -111,7 +153,7 @@ class ChartValuesIT {
     void writesSettingsAsTheNodeReadsThem() {
         String values = """
                 secrets: [keys]
-                security: {passwordSecret: p}
+                security: {passwordSecret: p, certificatesSecret: c}
                 heap: 4g
                 resources: {limits: {memory: 7.5Gi}}
                 settings:
@@ -146,7 +188,7 @@ class ChartValuesIT {
     void takesTheValuesOfTheReleasedChartAndWarnsOfUnsafeOnes() {
         String defaults = Folders.read(Helm.releasedChart(dir).resolve("values.yaml"));
         String unsafe =
-                "external.type=LoadBalancer,external.host=k{id}.test,security.passwordSecret=p,heap=1g,settings.plugin.path=/p";
+                "external.type=LoadBalancer,external.host=k{id}.test,security.passwordSecret=p,security.insecure=true,heap=1g,settings.plugin.path=/p";
 
         assertThat(template(defaults, unsafe).output())
                 .contains(
@@ -170,7 +212,7 @@ class ChartValuesIT {
                 serviceAccount: {annotations: {cloud/role: tier}}
                 initContainers: [{name: plugins, image: plugins}]
                 external: {type: LoadBalancer, host: 'k{id}.test', sourceRanges: [192.0.2.0/24], acceptUnauthenticated: true}
-                monitoring: {podMonitor: true, rules: true}
+                monitoring: {podMonitor: true, rules: true, loginSecret: metrics}
                 update: {waitSeconds: 3600}
                 services: {replicas: 2, roles: [http], resources: {limits: {memory: 512Mi}}}
                 """);
@@ -204,11 +246,12 @@ class ChartValuesIT {
                         line.replace("job=\"ottla\"", "job=\"default/ottla\"").strip())
                 .toList();
 
-        String rendered =
-                template("monitoring: {podMonitor: true, rules: true}").output();
+        String rendered = template("monitoring: {podMonitor: true, rules: true, loginSecret: metrics}")
+                .output();
 
         assertThat(rendered.lines().map(String::strip)).containsSequence(rules);
         assertThat(rendered).contains("targetLabel: job, replacement: \"default/ottla\"");
+        assertThat(rendered).contains("scheme: https", "secret: {name: \"ottla-key\", key: ca.pem}");
     }
 
     @Test

@@ -45,7 +45,9 @@ class ComposeIT {
         for (JsonNode service : services) {
             JsonNode kafka = service.at("/ports/0");
             assertThat(words(service))
-                    .contains("--data=" + service.at("/volumes/0/target").asText())
+                    .contains(
+                            "--insecure",
+                            "--data=" + service.at("/volumes/0/target").asText())
                     .anyMatch(word -> word.endsWith(
                             "HOST://0.0.0.0:" + kafka.get("target").asText()))
                     .anyMatch(word -> word.endsWith(

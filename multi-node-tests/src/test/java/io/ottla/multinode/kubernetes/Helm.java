@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The real Helm with a chart. It never reads the user's own configuration or clusters. */
 final class Helm {
@@ -34,11 +35,15 @@ final class Helm {
      * @param values as for {@code --set}
      */
     static ClientProcess command(Path home, Path chart, List<String> words, List<String> values) {
-        List<String> all = new ArrayList<>(List.of("helm"));
-        all.addAll(words);
+        List<String> all = new ArrayList<>(words);
         all.addAll(List.of("ottla", chart.toString(), "--set", "image.repository=ottla"));
         values.forEach(value -> all.addAll(List.of("--set", value)));
-        return ClientProcess.command(all)
+        return command(home, all);
+    }
+
+    static ClientProcess command(Path home, List<String> words) {
+        return ClientProcess.command(
+                        Stream.concat(Stream.of("helm"), words.stream()).toList())
                 .within(Duration.ofMinutes(5))
                 .environment("KUBECONFIG", home.resolve("kubeconfig").toString())
                 .environment("HELM_KUBEAPISERVER", "")

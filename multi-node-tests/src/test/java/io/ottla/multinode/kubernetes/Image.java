@@ -39,7 +39,8 @@ final class Image implements Containers {
                         "--pull-never",
                         "--build-context=build=" + stage,
                         "--tag=ottla",
-                        Build.source("packaging").toString())
+                        "--file=" + Build.source("packaging/Dockerfile"),
+                        Build.source("").toString())
                 .output();
         this.container = buildah("from", "--pull-never", "ottla").output().strip();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ottla.multinode.harness.Folders;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,11 +19,14 @@ class ImageIT {
         Path dir = Folders.fresh(Path.of(System.getProperty("java.io.tmpdir")), "ottla-image");
         Image image = new Image(dir);
         assertThat(image.config().get("User").asText()).isEqualTo("10001");
-        assertThat(Json.texts(image.config().get("Entrypoint"))).containsExactly("ottla");
+        assertThat(Json.texts(image.config().get("Entrypoint"))).containsExactly("/opt/ottla/entrypoint.sh");
+        assertThat(image.command(List.of("/opt/ottla/entrypoint.sh"), Map.of(), Map.of())
+                        .run()
+                        .err())
+                .contains("--secure FILE", "--insecure");
 
         try (ControlPlane plane = ControlPlane.start(dir);
                 Namespace namespace = new Namespace(plane, "image", image)) {
-            namespace.secure();
             namespace.set("racks.from=nodeLabel");
             namespace.deploy(1);
             Pod pod = namespace.pod(0);

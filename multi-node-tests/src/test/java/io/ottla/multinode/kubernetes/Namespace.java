@@ -8,9 +8,11 @@ import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Folders;
 import io.ottla.multinode.harness.FreePorts;
 import io.ottla.multinode.harness.Ottla;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +31,8 @@ final class Namespace implements AutoCloseable {
     private final Kubelet kubelet;
     private final List<String> values = new ArrayList<>(List.of("settings.ottla.shutdown.drain.ms=0"));
     private final List<String> credentials = new ArrayList<>();
+
+    private boolean hasKey = true;
 
     Namespace(ControlPlane plane, String name, Containers containers) {
         this.plane = plane;
@@ -61,8 +65,15 @@ final class Namespace implements AutoCloseable {
         plane.post(path("/api/v1", "secrets"), Map.of("metadata", Map.of("name", secret), "stringData", data));
     }
 
-    /** Makes the Secrets as docs/kubernetes.md does, and names them in the values. */
-    void secure() {
+    /** Says in the values whether the cluster is open. Otherwise it has a cluster key. */
+    void setOpen(boolean open) {
+        hasKey = !open;
+        set("security.insecure=" + open);
+    }
+
+    /** Makes Secrets with certificates and a password, which replace the cluster key, and names them in the values. */
+    void useCertificates() {
+        hasKey = false;
         Path ca = dir.resolve("ca");
         String domain = "." + name + ".svc.cluster.local";
         Ottla.run("cluster", "certificates", "--dir", ca.toString(), "ottla,ottla" + domain + ",*.ottla-nodes" + domain)
@@ -80,6 +91,30 @@ final class Namespace implements AutoCloseable {
                 "--tls-ca=/etc/ottla/certificates/ca.pem",
                 "--login=admin",
                 "--login-password-file=/etc/ottla/admin/password"));
+    }
+
+    /** The certificate of the cluster's CA. */
+    Path ca() {
+        return hasKey ? Folders.write(dir.resolve("ca.pem"), ofKeySecret("ca.pem")) : dir.resolve("ca/ca.pem");
+    }
+
+    /** The administrator and the password, as curl takes them. */
+    String login() {
+        return "admin:"
+                + (hasKey
+                        ? ofKeySecret("cluster.key").replaceAll("(?s).*Password of admin: (\\S+).*", "$1")
+                        : "admin-secret");
+    }
+
+    private String ofKeySecret(String key) {
+        String encoded =
+                get("/api/v1", "secrets/ottla-key").get("data").get(key).asText();
+        return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+    }
+
+    void uninstall() {
+        Helm.command(plane.folder(), List.of("uninstall", "ottla", "--namespace", name))
+                .output();
     }
 
     /** Installs or upgrades the release, with further values for this one call. Pods run meanwhile. */
@@ -144,18 +179,20 @@ final class Namespace implements AutoCloseable {
     /** What the hook's pods have said. */
     String hookLogs() {
         return kubelet.running().entrySet().stream()
-                .filter(pod -> pod.getKey().matches(".*-(scale-down|check)-.*"))
+                .filter(pod -> pod.getKey().matches(".*-(scale-down|check|create-key)-.*"))
                 .map(pod -> pod.getValue().log())
                 .collect(Collectors.joining());
     }
 
-    /** The {@code ottla} command in the first pod, as the administrator, through the bootstrap service. */
+    /** The {@code ottla} command in the first pod, as the administrator. With a cluster key it needs no options. */
     ClientProcess ottla(String... words) {
         String port = pod(0).address("kafka").split(":")[1];
         List<String> all = new ArrayList<>(List.of("ottla"));
         all.addAll(List.of(words));
-        all.add("--bootstrap=ottla." + name + ".svc.cluster.local:" + port);
-        all.addAll(credentials);
+        if (!hasKey) {
+            all.add("--bootstrap=ottla." + name + ".svc.cluster.local:" + port);
+            all.addAll(credentials);
+        }
         return pod(0).exec(all);
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.ottla.multinode.harness.ClientProcess;
 import io.ottla.multinode.harness.Folders;
+import io.ottla.multinode.harness.Stranger;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -68,6 +69,11 @@ final class Pod implements AutoCloseable {
                 .map(found -> ip + ":" + found.get("containerPort"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("the pod has no port " + port));
+    }
+
+    /** What its ports give to a caller without credentials. */
+    Map<Integer, String> openPorts() {
+        return Stranger.findOpenPorts(process, List.of(), ip, List.of());
     }
 
     Process process() {
