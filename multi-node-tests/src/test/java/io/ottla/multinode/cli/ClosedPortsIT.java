@@ -171,7 +171,7 @@ class ClosedPortsIT {
                                 .filter(method -> !method.equals("PARAMETERS"))
                                 .map(method -> method + " " + path.getKey().replaceAll("\\{[^}]*}", "1")))
                         .toList();
-        assertThat(calls).contains("GET /subjects", "DELETE /connectors/1");
+        assertThat(calls).contains("GET /topics", "DELETE /connectors/1");
         return calls;
     }
 }
