@@ -63,16 +63,22 @@ class ClosedPortsIT {
         }
     }
 
+    /** A block's other commands may need another cluster, so only those for the image and the key run. */
     @ParameterizedTest
     @MethodSource("singleNodes")
     void aSingleNodeIsOpenOnlyByTheWord(Example example) {
         try (Machines machines = new Machines(dir, 1)) {
+            settingsFiles()
+                    .filter(settings -> settings.page().equals(example.page()))
+                    .forEach(settings ->
+                            Folders.write(machines.folder(1).resolve("server.properties"), settings.text()));
+            Folders.write(machines.folder(1).resolve("connect-distributed.properties"), "group.id=connect\n");
             for (String line : example.lines()) {
                 if (Example.startsBeyondLoopback(line)) {
                     machines.start(1, line);
                     machines.awaitReady();
                     assertOpenOnlyByTheWord(machines, 1, line);
-                } else {
+                } else if (line.startsWith("docker ") || line.contains("ottla cluster key ")) {
                     machines.shell(1, line).output();
                 }
             }

@@ -4,6 +4,7 @@ import io.ottla.multinode.harness.Build;
 import io.ottla.multinode.harness.Folders;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,9 +19,11 @@ record Example(String page, List<String> lines) {
             Pattern.compile("(?ms)^ *```\\w*\\n(.*?)^ *```|(?<=\\n\\n)((?: {4}[^\\n]*\\n)+)");
     private static final Pattern START = Pattern.compile("\\bottla (start|dev)\\b|^docker run .* ottla( --.*)?$");
 
-    /** An option or a setting with an address to listen on. The tests of their pages give variables addresses on loopback. */
+    private static final Pattern ADDRESS_VARIABLE = Pattern.compile("\\b([A-Z]+)=([\\w.-]+:\\d+)");
+
+    /** An option or a setting with an address to listen on. */
     private static final Pattern BEYOND_LOOPBACK = Pattern.compile(
-            "(--(kafka|http|akka)[ =]|ottla\\.\\w+\\.listener=|(?<![.\\w])listeners=\\S*://)(?!127\\.|localhost|\\$)\\S*:\\d"
+            "(--(kafka|http|akka)[ =]|ottla\\.\\w+\\.listener=|(?<![.\\w])listeners=\\S*://)(?!127\\.|localhost)\\S*:\\d"
                     + "|^docker run ");
 
     /** The blocks of the README and of all pages. */
@@ -30,9 +33,18 @@ record Example(String page, List<String> lines) {
                         Stream.of(root.resolve("README.md")),
                         Folders.files(root.resolve("docs")).stream().sorted())
                 .filter(file -> file.toString().endsWith(".md"))
-                .flatMap(file -> BLOCK.matcher(Folders.read(file))
+                .flatMap(file -> BLOCK.matcher(withValues(Folders.read(file)))
                         .results()
                         .map(block -> of(root.relativize(file), block.group(block.group(1) == null ? 2 : 1))));
+    }
+
+    /** Replaces the variables to which the page gives an address. */
+    private static String withValues(String page) {
+        String text = page;
+        for (MatchResult variable : ADDRESS_VARIABLE.matcher(page).results().toList()) {
+            text = text.replaceAll("\\$" + variable.group(1) + "\\b", variable.group(2));
+        }
+        return text;
     }
 
     private static Example of(Path page, String text) {
