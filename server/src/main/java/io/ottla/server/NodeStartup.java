@@ -9,7 +9,6 @@ import io.ottla.actors.health.Warnings;
 import io.ottla.actors.journal.QuorumFolder;
 import io.ottla.actors.membership.Membership;
 import io.ottla.actors.metadata.Endpoints;
-import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.actors.node.BrokerNode;
 import io.ottla.actors.node.NodeIdentity;
 import io.ottla.actors.node.vitals.VitalActor;
@@ -48,9 +47,11 @@ import io.ottla.server.security.ClosedPort;
 import io.ottla.server.security.Exposure;
 import io.ottla.server.security.HttpAccess;
 import io.ottla.server.security.JoinCheck;
+import io.ottla.server.security.KeyPassword;
 import io.ottla.web.health.HealthCheck;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -86,7 +87,7 @@ final class NodeStartup {
 
     /** What a node has before its broker starts. */
     private record Admitted(
-            Optional<FirstUser> firstUser,
+            Optional<OwnCertificate> own,
             Optional<RecoveredUser> recovered,
             Optional<ClusterTls> tls,
             PortSecurity security,
@@ -171,10 +172,7 @@ final class NodeStartup {
                         security),
                 membership.address());
         return new Admitted(
-                // A cluster that has lost its administrator may refuse a node that names it as the first user.
-                recovered.isPresent()
-                        ? Optional.empty()
-                        : options.firstUser().or(() -> own.flatMap(OwnCertificate::administrator)),
+                own,
                 recovered,
                 tls,
                 security,
@@ -221,13 +219,18 @@ final class NodeStartup {
         if (secured) {
             WaitingFront.during(serving, system, options.http(), settings, security);
             clients.requireRegistered();
+            node.own()
+                    .filter(own -> options.firstUser().isEmpty())
+                    .ifPresent(own -> KeyPassword.start(system, own, Broker.of(broker)));
             // The HTTP port must not open with users or authorities that dynamic settings have removed.
             security.start(Broker.of(broker));
         }
         BrokerHealth health = new BrokerHealth(Broker.of(broker), isBrokerless() ? "node" : "broker");
-        List<HealthCheck> checks = isBrokerless()
-                ? List.of(health, new BrokerlessHealth(Broker.of(broker), clients, Warnings.of(system)))
-                : List.of(health);
+        List<HealthCheck> checks = new ArrayList<>(List.of(health));
+        if (isBrokerless()) {
+            checks.add(new BrokerlessHealth(Broker.of(broker), clients, Warnings.of(system)));
+        }
+        node.own().ifPresent(checks::add);
         NodeResources http = resources.add(new NodeResources());
         NodeHttp.Started started = new NodeHttp(options, settings, advertised, clients, tiers)
                 .start(system, broker, security, health, checks, node.port().sockets(), metrics, http);
@@ -327,7 +330,8 @@ final class NodeStartup {
                 node.folders().logDirIds(),
                 node.disks().cleanShutdownEpoch(),
                 endpoints,
-                node.firstUser(),
+                // A cluster that has lost its administrator may refuse a node that names it as the first user.
+                options.firstUser().filter(user -> node.recovered().isEmpty()),
                 Roles.withoutBroker(settings.broker()));
     }
 }

@@ -211,9 +211,12 @@ public final class ConnectNode implements AutoCloseable {
     }
 
     /** The configuration to store for a caller, with its owner and its signature. */
-    public Map<String, String> submitted(Rights caller, String name, Map<String, String> config) {
-        Map<String, String> owned = owners.ownedBy(caller, name, config);
-        return cluster.isForeign() ? owned : signing.signatures().submitted(caller.principal(), name, owned);
+    public Map<String, String> submitted(
+            Rights caller, Optional<String> owner, String name, Map<String, String> config) {
+        Map<String, String> owned = owners.ownedBy(caller, owner, name, config);
+        return cluster.isForeign()
+                ? owned
+                : signing.signatures().submitted(owner.orElse(caller.principal()), name, owned);
     }
 
     /** Why Connect cannot run connectors at present. Does not block. */

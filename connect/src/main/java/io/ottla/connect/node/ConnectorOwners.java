@@ -3,6 +3,7 @@ package io.ottla.connect.node;
 import io.ottla.clients.ClusterClients;
 import io.ottla.connect.definition.OwnerLogin;
 import io.ottla.connect.state.Assignment;
+import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.Rights;
 import io.ottla.web.peer.NodeKey;
 import io.ottla.web.peer.WorkerPasswords;
@@ -30,11 +31,15 @@ public final class ConnectorOwners {
         usesNodeRegistry = settings.usesNodeRegistry();
     }
 
-    /** The configuration to store. With ACLs on, it names the caller as the owner. */
-    public Map<String, String> ownedBy(Rights caller, String name, Map<String, String> given) {
+    /** The configuration to store. With ACLs on, it names the caller or another principal as the owner. */
+    public Map<String, String> ownedBy(Rights caller, Optional<String> other, String name, Map<String, String> given) {
         Map<String, String> config = OwnerLogin.strip(given);
         if (enabled && caller.authority().enforcesAcls()) {
-            config.put(OwnerLogin.OWNER, key.get().signedName(caller.principal(), signedContent(name, config)));
+            config.put(
+                    OwnerLogin.OWNER,
+                    key.get().signedName(other.orElse(caller.principal()), signedContent(name, config)));
+        } else if (other.isPresent()) {
+            throw HttpError.of(400, "Connectors have owners only with ACLs, and in the node's own cluster");
         }
         return config;
     }

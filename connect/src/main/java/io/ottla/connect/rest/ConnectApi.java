@@ -75,6 +75,7 @@ public final class ConnectApi {
                                 "/connectors",
                                 "Creates a connector",
                                 change(ConnectTrail::creation, ConnectorChanges::create))
+                        .asking("owner")
                         .taking("ConnectorCreation")
                         .answering("Connector")
                         .with(201),
@@ -87,12 +88,14 @@ public final class ConnectApi {
                                 ONE + "/config",
                                 "Creates or reconfigures a connector",
                                 change(ConnectTrail.ofSettings("ConfigureConnector"), ConnectorChanges::put))
+                        .asking("owner")
                         .taking("ConnectorConfig")
                         .answering("Connector"),
                 Endpoint.patch(
                                 ONE + "/config",
                                 "Changes some settings",
                                 change(ConnectTrail.ofSettings("PatchConnector"), ConnectorChanges::patch))
+                        .asking("owner")
                         .taking("ConnectorPatch")
                         .answering("Connector"),
                 Endpoint.put(ONE + "/pause", "Pauses a connector", target("PauseConnector", Target.PAUSED))

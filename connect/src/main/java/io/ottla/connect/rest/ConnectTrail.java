@@ -36,13 +36,15 @@ final class ConnectTrail {
 
     /** The same for one whose body has settings. */
     static Function<Request, Change> ofSettings(String action) {
-        return request -> withSettings(new Change(action, request.name()), request.json());
+        return request -> withSettings(request, new Change(action, request.name()), request.json());
     }
 
     static Change creation(Request request) {
         JsonNode body = request.json();
         return withSettings(
-                new Change("CreateConnector", body.path("name").asText().strip()), body.path("config"));
+                request,
+                new Change("CreateConnector", body.path("name").asText().strip()),
+                body.path("config"));
     }
 
     static Change taskRestart(Request request) {
@@ -55,7 +57,8 @@ final class ConnectTrail {
                 .with("level", request.json().path("level").asText());
     }
 
-    private static Change withSettings(Change change, JsonNode settings) {
+    private static Change withSettings(Request request, Change change, JsonNode settings) {
+        request.owner().ifPresent(owner -> change.with("owner", owner));
         for (var setting : settings.properties()) {
             if (setting.getValue().isNull()) {
                 change.with(setting.getKey(), null);

@@ -172,9 +172,9 @@ final class ConnectorChanges {
         return config;
     }
 
-    /** The caller is the owner. It is signed just before the write, because the cluster's secret may be replaced meanwhile. */
+    /** It is signed just before the write, because the cluster's secret may be replaced meanwhile. */
     private static Map<String, String> owned(Request request, String name, Map<String, String> config) {
-        return request.node().submitted(request.call().rights(), name, config);
+        return request.node().submitted(request.call().rights(), request.owner(), name, config);
     }
 
     private static HttpResponse created(Request request, String name, Map<String, String> config) {

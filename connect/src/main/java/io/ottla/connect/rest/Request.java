@@ -14,6 +14,7 @@ import io.ottla.web.endpoint.HttpError;
 import io.ottla.web.endpoint.RequestText;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -36,6 +37,11 @@ record Request(Call call, ByteString body, ConnectNode node) {
 
     boolean flag(String parameter) {
         return call.query(parameter).map(Boolean::parseBoolean).orElse(false);
+    }
+
+    /** The principal that the caller names as the connector's owner. Who may change connectors may also change every user. */
+    Optional<String> owner() {
+        return call.query("owner").filter(user -> !user.isBlank()).map(user -> "User:" + user);
     }
 
     JsonNode json() {

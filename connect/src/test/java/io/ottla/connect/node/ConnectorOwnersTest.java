@@ -31,7 +31,7 @@ class ConnectorOwnersTest {
 
     private NodeKey key = NodeKey.random();
     private final ConnectorOwners owners = node("one", Map.of());
-    private final Map<String, String> stored = owners.ownedBy(caller("alice"), "sink", CONFIG);
+    private final Map<String, String> stored = owners.ownedBy(caller("alice"), Optional.empty(), "sink", CONFIG);
 
     private static final class WithAcls implements Rights.Authority {
         @Override
@@ -66,10 +66,21 @@ class ConnectorOwnersTest {
 
     @Test
     void theLastCallerOwnsTheConnectorWhateverTheSettingsSay() {
-        Map<String, String> changed = owners.ownedBy(caller("bob"), "sink", stored);
+        Map<String, String> changed = owners.ownedBy(caller("bob"), Optional.empty(), "sink", stored);
         assertThat(login("sink", changed).kafka()).containsEntry(JAAS, "User:bob");
         assertThat(login("sink", Map.of("ottla.owner.kafka." + JAAS, "x")).kafka())
                 .isEmpty();
+    }
+
+    @Test
+    void anAdministratorNamesAnOwnerWhoNeedsNoRightOnTheCluster() {
+        Optional<String> shop = Optional.of("User:shop");
+
+        assertThat(login("sink", owners.ownedBy(caller("admin"), shop, "sink", CONFIG))
+                        .kafka())
+                .containsEntry(JAAS, "User:shop");
+        assertThatThrownBy(() -> owners.ownedBy(Rights.ALL, shop, "sink", CONFIG))
+                .hasMessageContaining("only with ACLs");
     }
 
     @Test
@@ -121,7 +132,8 @@ class ConnectorOwnersTest {
         NodeKey next = NodeKey.random();
         NodeKey both = next.alsoAccepting(List.of(key));
         key = changedUnderTheNewKey ? both : key;
-        ConfigRecords.update("sink", owners.ownedBy(caller("bob"), "sink", Map.of("topics", "refunds")))
+        ConfigRecords.update(
+                        "sink", owners.ownedBy(caller("bob"), Optional.empty(), "sink", Map.of("topics", "refunds")))
                 .forEach(entry -> topic.apply(2, entry));
 
         key = both;
@@ -144,10 +156,11 @@ class ConnectorOwnersTest {
 
     @Test
     void connectorsHaveNoOwnerWithoutAclsOrOnAnotherCluster() {
-        assertThat(owners.ownedBy(Rights.ALL, "sink", CONFIG)).isEqualTo(CONFIG);
+        assertThat(owners.ownedBy(Rights.ALL, Optional.empty(), "sink", CONFIG)).isEqualTo(CONFIG);
         assertThat(login("sink", CONFIG).client(WORKER, Map.of())).isEqualTo(WORKER);
         ConnectorOwners external = node("one", Map.of("ottla.connect.bootstrap.servers", "other:1"));
-        assertThat(external.ownedBy(caller("alice"), "sink", CONFIG)).isEqualTo(CONFIG);
+        assertThat(external.ownedBy(caller("alice"), Optional.empty(), "sink", CONFIG))
+                .isEqualTo(CONFIG);
         assertThat(external.withLogin("sink", stored)).isEqualTo(CONFIG);
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Dave owns the connectors. The Connect user is a super user, so every refusal shows that a client acts as Dave. */
+/** Dave owns the connectors, and has no right on the cluster. The Connect user is a super user, so every refusal shows that a client acts as Dave. */
 @Tag("long")
 @Tag("part:security")
 class OwnedConnectorsTest {
@@ -52,7 +52,6 @@ class OwnedConnectorsTest {
         String clusters = call("admin", "GET /v3/clusters", "", "cluster_id");
         v3 = "/v3/clusters/"
                 + new ObjectMapper().readTree(clusters).at("/data/0/cluster_id").asText();
-        grant("ALTER", "CLUSTER", "kafka-cluster");
     }
 
     @AfterAll
@@ -117,11 +116,11 @@ class OwnedConnectorsTest {
 
     private static void configure(String name, Class<?> type, String setting) {
         String config = "{'connector.class':'" + type.getName() + "'," + setting + "}";
-        call("dave", "PUT /connectors/" + name + "/config", config, "tasks");
+        call("admin", "PUT /connectors/" + name + "/config?owner=dave", config, "tasks");
     }
 
     private static String awaitText(String path, String text) {
-        return call("dave", "GET /connectors/" + path, "", text);
+        return call("admin", "GET /connectors/" + path, "", text);
     }
 
     private static void createTopic(String name) {

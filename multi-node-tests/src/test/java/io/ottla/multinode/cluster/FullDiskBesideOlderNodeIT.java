@@ -20,6 +20,8 @@ class FullDiskBesideOlderNodeIT {
 
     private static final NodeSettings SETTINGS = NodeSettings.named("FullDiskBesideOlderNodeIT")
             .with("leader.imbalance.check.interval.seconds", "1")
+            .with("default.replication.factor", "3")
+            .with("min.insync.replicas", "2")
             .with("log.initial.task.delay.ms", "0")
             .with("log.retention.check.interval.ms", "500");
 

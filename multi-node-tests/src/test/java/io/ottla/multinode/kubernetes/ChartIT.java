@@ -111,6 +111,22 @@ class ChartIT {
     }
 
     @Test
+    @Tag("long")
+    void aRunningClusterGetsNoOtherKeyWhenItsSecretIsLost() {
+        try (Namespace namespace = namespace("lost-key")) {
+            namespace.runOnlyHooks();
+            assertSucceeds(namespace.helm());
+            namespace.delete("/api/v1", "secrets/ottla-key");
+
+            assertThat(namespace.helm().err()).contains("ottla-create-key");
+
+            assertThat(namespace.hookLogs()).contains("restore it from your copy");
+            assertThat(namespace.get("/api/v1", "secrets").findValuesAsText("name"))
+                    .doesNotContain("ottla-key");
+        }
+    }
+
+    @Test
     void theReleasedChartIsUpgradedAndABadValueChangesNothing() {
         try (Namespace namespace = namespace("upgraded")) {
             namespace.runOnlyHooks();

@@ -55,13 +55,14 @@ public final class CertificateAuthority {
     private final Path certificateFile;
     private final PrivateKey key;
     private final String trusted;
+    private final List<X509Certificate> all;
     private final X509Certificate certificate;
 
     /** The first certificate is the CA's own. Nodes also trust the others. */
     CertificateAuthority(String key, String certificates, Path certificateFile) throws GeneralSecurityException {
         this.certificateFile = certificateFile;
         this.key = Pem.privateKey(key, Optional.empty());
-        List<X509Certificate> all = Pem.certificates(certificates);
+        this.all = Pem.certificates(certificates);
         this.certificate = all.get(0);
         StringBuilder text = new StringBuilder();
         for (X509Certificate one : all) {
@@ -117,6 +118,11 @@ public final class CertificateAuthority {
         } catch (GeneralSecurityException mismatch) {
             throw new CertificateException("its key does not belong to its first certificate", mismatch);
         }
+    }
+
+    /** Whether the nodes of this CA accept the certificates of another. */
+    boolean trusts(CertificateAuthority other) {
+        return all.contains(other.certificate);
     }
 
     /** Refuses anything but host names and IP addresses. The first label of a name may be a wildcard. */

@@ -74,7 +74,7 @@ public final class ClusterKey {
         return authority;
     }
 
-    /** The password with which a new cluster creates its administrator. A file from another source has none. */
+    /** The administrator's password, which a cluster applies once. A file from another source has none. */
     public Optional<String> password() {
         return password;
     }

@@ -3,13 +3,14 @@ package io.ottla.server.certificates;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import io.ottla.actors.config.BrokerSettings;
-import io.ottla.actors.metadata.security.FirstUser;
 import io.ottla.keys.Reloader;
 import io.ottla.server.address.HostAndPort;
 import io.ottla.server.lifecycle.StartFailure;
 import io.ottla.server.options.NodeOptions;
 import io.ottla.server.options.NodeSettings;
 import io.ottla.server.options.SecureDefaults;
+import io.ottla.web.health.Health;
+import io.ottla.web.health.HealthCheck;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The certificate that a node issues itself from the {@link ClusterKey}, for its own names. Its ports reload it like any other. */
-public final class OwnCertificate {
+public final class OwnCertificate implements HealthCheck {
     private static final Duration LIFETIME = Duration.ofDays(365);
     private static final Duration RENEW_EVERY = Duration.ofDays(30);
     private static final Duration LOOK_EVERY = Duration.ofMillis(500);
@@ -31,7 +32,7 @@ public final class OwnCertificate {
     private final List<String> hosts;
     private final Clock clock;
     private final Reloader reloader;
-    private final Optional<String> password;
+    private volatile ClusterKey key;
 
     OwnCertificate(Path keyFile, Path folder, List<String> hosts, Clock clock) {
         this.keyFile = keyFile;
@@ -39,7 +40,7 @@ public final class OwnCertificate {
         this.hosts = hosts;
         this.clock = clock;
         this.reloader = new Reloader("This node", "cluster key", version());
-        this.password = issue().password();
+        this.key = issue(ClusterKey.read(keyFile));
     }
 
     /**
@@ -56,7 +57,7 @@ public final class OwnCertificate {
                             hosts(options, settings),
                             Clock.systemUTC()));
             if (options.firstUser().isEmpty()
-                    && own.filter(one -> one.password.isEmpty()).isPresent()) {
+                    && own.filter(one -> one.key.password().isEmpty()).isPresent()) {
                 throw StartFailure.usage("the cluster key " + own.get().keyFile
                         + " has no administrator's password: name the administrator with --first-user");
             }
@@ -88,9 +89,26 @@ public final class OwnCertificate {
         return options.join().advertise().orElseGet(NodeSettings::hostName);
     }
 
-    /** The administrator of a new cluster, unless the options name another. */
-    public Optional<FirstUser> administrator() {
-        return password.map(first -> FirstUser.of(SecureDefaults.ADMINISTRATOR, first));
+    /** The key that is in use. */
+    public ClusterKey key() {
+        return key;
+    }
+
+    @Override
+    public String name() {
+        return "cluster-key";
+    }
+
+    @Override
+    public boolean listedWhenReady() {
+        return false;
+    }
+
+    @Override
+    public Health check() {
+        return reloader.isOutdated()
+                ? new Health.Warning("the cluster key's file is not in use: see the log")
+                : Health.ready();
     }
 
     /** Renews it for as long as the actor system runs. */
@@ -105,16 +123,23 @@ public final class OwnCertificate {
 
     /** Issues it again if the key has changed, or another period has begun. A failure is logged and retried. Blocks. */
     synchronized void refresh() {
-        reloader.refresh(version(), this::issue);
+        reloader.refresh(version(), () -> {
+            ClusterKey next = ClusterKey.read(keyFile);
+            if (!key.authority().trusts(next.authority())) {
+                throw new IllegalArgumentException(
+                        keyFile + " has a CA that the nodes do not trust: put the former file"
+                                + " back, and first append the new CA's certificate to it on all nodes");
+            }
+            key = issue(next);
+        });
     }
 
     private List<Object> version() {
         return List.of(Reloader.versionOf(keyFile.toString()), clock.millis() / RENEW_EVERY.toMillis());
     }
 
-    private ClusterKey issue() {
-        ClusterKey key = ClusterKey.read(keyFile);
-        key.authority().issue(folder, SUBJECT, hosts, LIFETIME, clock.instant());
-        return key;
+    private ClusterKey issue(ClusterKey from) {
+        from.authority().issue(folder, SUBJECT, hosts, LIFETIME, clock.instant());
+        return from;
     }
 }

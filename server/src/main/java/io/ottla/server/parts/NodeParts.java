@@ -5,9 +5,9 @@ import akka.http.javadsl.HttpsConnectionContext;
 import io.ottla.actors.access.Caller;
 import io.ottla.actors.config.BrokerSettings;
 import io.ottla.actors.controller.Controller.ConfigChange;
+import io.ottla.actors.metadata.ClusterMark;
 import io.ottla.actors.metadata.NodeSecret;
 import io.ottla.actors.metadata.Recoveries;
-import io.ottla.actors.metadata.SignedTopics;
 import io.ottla.actors.metadata.TopicImage;
 import io.ottla.clients.ClientSettings;
 import io.ottla.clients.ClusterClients;
@@ -292,14 +292,15 @@ public final class NodeParts {
 
         @Override
         public boolean isSigned(String topic) {
-            return SignedTopics.contains(broker.metadata().image(), topic);
+            return ClusterMark.signed(topic).isIn(broker.metadata().image());
         }
 
         @Override
         public void markSigned(String topic) {
             var unused = broker.controller()
                     .alterConfigs(
-                            List.of(new ConfigChange(NodeSecret.PLACE, SignedTopics.adding(topic))),
+                            List.of(new ConfigChange(
+                                    NodeSecret.PLACE, ClusterMark.signed(topic).change())),
                             false,
                             Duration.ofSeconds(2));
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ottla.protocol.outbound.connection.ClusterTls;
 import io.ottla.protocol.tls.Pem;
+import io.ottla.web.health.Health;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,18 +42,26 @@ class OwnCertificateTest {
     }
 
     @Test
-    void followsAChangedKeyAndOutlastsABadOne() throws Exception {
+    void followsAKeyThatWasAnnouncedAndOutlastsAnyOther() throws Exception {
         Path file = key("cluster.key");
+        String oldKey = Files.readString(file);
         String oldAuthority = ClusterKey.read(file).authority().trusted();
+        Path next = key("next.key");
         OwnCertificate own = issueFrom(file);
         X509Certificate first = presented();
 
-        Files.writeString(file, "half a file");
-        own.refresh();
-        assertThat(presented()).isEqualTo(first);
+        for (String unusable : List.of("half a file", Files.readString(next), Files.readString(next) + oldAuthority)) {
+            Files.writeString(file, unusable);
+            own.refresh();
+            assertThat(presented()).isEqualTo(first);
+            assertThat(own.check()).isInstanceOf(Health.Warning.class);
+        }
 
-        Files.writeString(file, Files.readString(key("next.key")) + oldAuthority);
+        Files.writeString(file, oldKey + ClusterKey.read(next).authority().trusted());
         own.refresh();
+        Files.writeString(file, Files.readString(next) + oldAuthority + "\n");
+        own.refresh();
+        assertThat(own.check()).isEqualTo(Health.ready());
         assertThat(presented().getIssuerX500Principal()).isNotEqualTo(first.getIssuerX500Principal());
         assertThat(presented().getSubjectAlternativeNames())
                 .containsExactlyElementsOf(first.getSubjectAlternativeNames());

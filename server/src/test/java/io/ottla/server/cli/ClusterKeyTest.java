@@ -122,8 +122,12 @@ class ClusterKeyTest {
     }
 
     @Test
-    void anOpenClusterIsSecuredWithItsData() {
+    void anOpenClusterIsSecuredWithItsDataAndWithoutItsOldAdministrator() throws Exception {
         Node open = start(options("1", Map.of()));
+        Path password = Files.writeString(root.resolve("password"), "anybody could set it");
+        for (String user : List.of("shop", "admin")) {
+            CapturedCli.expect(0, "user add " + user + " --password-file " + password + " -b " + open.kafka());
+        }
         CapturedCli.expect(0, "topic create orders -b " + open.kafka());
         open.close();
         Path key = key("cluster.key");
@@ -132,6 +136,44 @@ class ClusterKeyTest {
 
         assertThat(CapturedCli.expect(0, "topic list --cluster-key " + key + " -b " + secured.kafka()))
                 .contains("orders");
+        String old =
+                " --login admin --login-password-file " + password + " --cluster-key " + key + " -b " + secured.kafka();
+        assertThat(CapturedCli.expect(1, "topic list" + old)).contains("authentication failed");
+    }
+
+    @Test
+    void aKeysPasswordIsAppliedOnceAndANewKeyEndsIt() throws Exception {
+        Path old = key("old.key");
+        Path next = key("next.key");
+        Path file = Files.copy(old, root.resolve("cluster.key"));
+        Map<String, String> settings = Map.of(KEY, file.toString(), "super.users", "User:ops");
+        Node first = start(options("1", settings));
+        Path password = Files.writeString(root.resolve("password"), "only-for-ops");
+        String asOps = " --login ops --login-password-file " + password + " --cluster-key " + file;
+        CapturedCli.expect(
+                0, "user add ops --password-file " + password + " --cluster-key " + file + " -b " + first.kafka());
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> CapturedCli.expect(0, "user delete admin -b " + first.kafka() + asOps));
+        first.close();
+
+        Node node = start(options("1", settings));
+        assertThat(CapturedCli.expect(0, "user list -b " + node.kafka() + asOps))
+                .doesNotContain("admin");
+
+        Path trusted = root.resolve("1/certificates/ca.pem");
+        Files.writeString(file, Files.readString(old) + certificateOf(next));
+        await().atMost(PATIENCE).until(() -> Files.readString(trusted).contains(certificateOf(next)));
+        Files.writeString(file, Files.readString(next) + certificateOf(old));
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> CapturedCli.expect(0, "user list --cluster-key " + next + " -b " + node.kafka()));
+        assertThat(CapturedCli.expect(
+                        1, "user list --cluster-key " + old + " --tls-ca " + trusted + " -b " + node.kafka()))
+                .contains("authentication failed");
+    }
+
+    private static String certificateOf(Path key) {
+        return CapturedCli.run(0, "cluster key " + key).out();
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
  */
 public record Budget(int makeTestSeconds, int alwaysSeconds, int systemSeconds) {
     /** With the compilation and the lint, this is a run of about 35 minutes. */
-    public static final Budget OF_CI = new Budget(1200, 1000, 1170);
+    public static final Budget OF_CI = new Budget(1200, 1040, 1210);
 
     /** How many JVMs run the classes that are not fault tests. {@code .ci/test-system} starts so many. */
     private static final int SYSTEM_JVMS = 2;

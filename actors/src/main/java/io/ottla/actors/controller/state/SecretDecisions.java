@@ -2,11 +2,11 @@ package io.ottla.actors.controller.state;
 
 import io.ottla.actors.controller.Controller.ConfigChange;
 import io.ottla.actors.controller.Controller.ConfigResult;
+import io.ottla.actors.metadata.ClusterMark;
 import io.ottla.actors.metadata.MetadataEvent;
 import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.MetadataReplay;
 import io.ottla.actors.metadata.SecretReplacement;
-import io.ottla.actors.metadata.SignedTopics;
 import io.ottla.actors.mirror.LinkSecrets;
 import io.ottla.limits.Capability;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class SecretDecisions {
     private SecretDecisions() {}
 
     /**
-     * Decides the request for a replacement, a node's confirmation, or its note of a signed topic.
+     * Decides the request for a replacement, a node's confirmation, or a {@link ClusterMark}.
      *
      * @param reads the level that each living process reads
      */
@@ -37,7 +37,7 @@ final class SecretDecisions {
         }
         List<MetadataEvent> events =
                 new ArrayList<>(secret.map(replacement::begin).orElseGet(() -> replacement.confirm(change.values())));
-        events.addAll(SignedTopics.added(image, change.values()));
+        events.addAll(ClusterMark.events(image, change.values()));
         events.addAll(advance(MetadataReplay.replay(image, events)));
         return new Decision<>(events, new ConfigResult(change.resource(), Errors.NONE, ""));
     }

@@ -89,8 +89,8 @@ final class SecurityDecisions {
                 .orElse("other users");
         throw new CommandRejectedException(
                 Errors.DUPLICATE_RESOURCE,
-                "this node's first user is '" + user.name() + "', but the cluster already has " + existing
-                        + ": name its administrator with --first-user, and add users with 'ottla user add'");
+                "--first-user names '" + user.name() + "', but the cluster already has " + existing
+                        + ": start this node without --first-user, and add users with 'ottla user add'");
     }
 
     private List<MetadataEvent> events(MetadataImage image, List<SecurityEvent> change) {

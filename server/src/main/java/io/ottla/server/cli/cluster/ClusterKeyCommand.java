@@ -38,7 +38,7 @@ final class ClusterKeyCommand implements Callable<Integer> {
         if (isNew) {
             console.err()
                     .println("Created " + file + ". Keep it secret, and start each node with --secure " + file
-                            + ". It also has the first password of the user admin.");
+                            + ". It also has the password of the user admin.");
         }
         return 0;
     }

@@ -44,10 +44,11 @@ public final class ConnectCommand extends CommandGroup {
     @Command(name = "create", description = "Create a connector.")
     void create(
             @Mixin ConnectOptions api,
+            @Mixin OwnerOption owner,
             @Parameters(paramLabel = "FILE", description = "Its settings, as JSON or properties.") Path file) {
         console.out()
                 .println("created connector "
-                        + api.send("POST", "/connectors", ConnectFiles.connector(file))
+                        + api.send("POST", "/connectors" + owner.query(), ConnectFiles.connector(file))
                                 .path("name")
                                 .asText());
     }

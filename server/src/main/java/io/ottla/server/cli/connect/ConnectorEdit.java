@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code connect edit}. Settings that it does not name stay, so secrets need not be typed again. */
@@ -27,9 +28,12 @@ final class ConnectorEdit {
     @Option(names = "--own", description = "Become the connector's owner, also if no setting changes.")
     private boolean own;
 
+    @Mixin
+    private OwnerOption owner;
+
     /** Sends the changes, and says what changed. It names no values, because they may be secret. */
     String apply(ConnectOptions api, String connector) {
-        if (set.isEmpty() && unset.isEmpty() && file == null && !own) {
+        if (set.isEmpty() && unset.isEmpty() && file == null && !own && !owner.isGiven()) {
             throw new UsageError("say what to change with --set, --unset or --file");
         }
         ObjectNode patch = wanted();
@@ -51,10 +55,10 @@ final class ConnectorEdit {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        if (changed.isEmpty() && !own) {
+        if (changed.isEmpty() && !own && !owner.isGiven()) {
             return "connector " + connector + " has these settings already";
         }
-        api.send("PATCH", path, patch.retain(changed).toString());
+        api.send("PATCH", path + owner.query(), patch.retain(changed).toString());
         return "changed " + (changed.isEmpty() ? "the owner" : String.join(", ", changed)) + " of connector "
                 + connector;
     }
