@@ -68,6 +68,13 @@ class SignedConnectorsTest {
     }
 
     @Test
+    void aPluginIsDescribedWithoutASignature() {
+        RestClient.Answer answer = http.get("/connector-plugins/StringConverter/config", as("ops"));
+
+        assertThat(answer.raw().body()).contains("converter.encoding");
+    }
+
+    @Test
     void aDeletedUsersConnectorStopsAndKeepsItsSettingsAndOffsets() throws Exception {
         submit("dave", "daves");
         awaitText("daves/offsets", "\"kafka_offset\":1");
