@@ -6,6 +6,7 @@ import io.ottla.actors.metadata.MetadataImage;
 import io.ottla.actors.metadata.PartitionImage;
 import io.ottla.actors.partition.readers.FollowerSession;
 import io.ottla.actors.partition.readers.ReadAheads;
+import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.partition.readers.ViewListener;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.mirror.MirrorProgress;

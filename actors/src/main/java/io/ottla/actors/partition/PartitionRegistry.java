@@ -1,5 +1,6 @@
 package io.ottla.actors.partition;
 
+import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.StalledFollower;
 import io.ottla.actors.time.Uptime;

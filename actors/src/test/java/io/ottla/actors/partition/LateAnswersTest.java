@@ -8,6 +8,7 @@ import io.ottla.actors.marker.TransactionalProducer;
 import io.ottla.actors.metadata.tier.ManifestName;
 import io.ottla.actors.metadata.tier.TierPointer;
 import io.ottla.actors.metadata.tier.TierTotals;
+import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.partition.state.RefusedBatches;
 import io.ottla.actors.partition.state.ReplicationRules;
 import io.ottla.actors.partition.state.TransactionCheck;

@@ -11,7 +11,7 @@ import io.ottla.actors.node.extension.CoordinationContext;
 import io.ottla.actors.node.extension.OutboundContext;
 import io.ottla.actors.partition.PartitionHandle;
 import io.ottla.actors.partition.PartitionRegistry;
-import io.ottla.actors.partition.UnfinishedJobs;
+import io.ottla.actors.partition.readers.UnfinishedJobs;
 import io.ottla.actors.time.Uptime;
 import io.ottla.coordinators.share.state.OldestJobs;
 import io.ottla.coordinators.share.state.QueueStart;

@@ -47,6 +47,7 @@ class UsersTextTest {
             "KerberosFiles",
             "ListenerJaas",
             "QuorumFolder",
+            "RecoveredUser",
             "Registration",
             "ReloadingEngines",
             "SettingsCipher",

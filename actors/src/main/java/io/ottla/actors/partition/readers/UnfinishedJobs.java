@@ -1,4 +1,4 @@
-package io.ottla.actors.partition;
+package io.ottla.actors.partition.readers;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
