@@ -361,21 +361,21 @@ class SchemaRecordsTest {
     }
 
     @Test
-    void refusesUnknownFieldsOnlyOnRequest() {
+    void dropsUnknownFieldsOnlyOnRequest() {
         String body = object("{'records':[{'value':{'name':'x','grams':5,'leaf':1}}]}")
                 .put("value_schema", json(AVRO))
                 .toString();
 
-        assertThat(rest.send("POST", "/topics/strict", body, "Content-Type", Kind.AVRO.type())
+        assertThat(rest.send("POST", "/topics/strict?strict=false", body, "Content-Type", Kind.AVRO.type())
                         .status())
                 .isEqualTo(200);
-        assertThat(rest.send("POST", "/topics/strict?strict=true", body, "Content-Type", Kind.AVRO.type())
+        assertThat(rest.send("POST", "/topics/strict", body, "Content-Type", Kind.AVRO.type())
                         .json()
                         .path("message")
                         .asText())
                 .contains("the field leaf is not in the schema");
         assertThat(rest.post(
-                                cluster + "/topics/strict/records?strict=true",
+                                cluster + "/topics/strict/records",
                                 json("{'value':{'data':{'name':'x','grams':5,'leaf':1}}}"))
                         .lines()
                         .get(0)

@@ -43,7 +43,7 @@ public interface SchemaFormats {
 
     /** The formats that a call to produce asks for. */
     default SchemaFormats askedBy(Call call) {
-        boolean strict = Scalars.flag(TextNode.valueOf(call.query("strict").orElse("false")))
+        boolean strict = Scalars.flag(TextNode.valueOf(call.query("strict").orElse("true")))
                 .orElseThrow(() -> HttpError.of(400, "The query parameter strict must be true or false"));
         return strict ? strict() : this;
     }

@@ -32,6 +32,10 @@ final class AvroWriter {
     private static final int MAX_FAILED_ATTEMPTS = 100_000;
 
     private static final Pattern NOT_FINITE = Pattern.compile("NaN|-?(Infinity|INF)");
+
+    /** A number as people write it. As the bytes of a decimal, it would mean another number. */
+    private static final Pattern WRITTEN_NUMBER = Pattern.compile(" *+[-+]?[.,]?\\d[\\d.,]*+([eE][-+]?\\d++)? *+");
+
     private static final double EXACT_INTEGERS = 0x1p53;
 
     /** What the schema adds to the data: defaults, and the padding of fixed values. */
@@ -143,6 +147,11 @@ final class AvroWriter {
                 value);
         byte[] bytes = value.asText().getBytes(ISO_8859_1);
         if (form == Form.STRICT && type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
+            require(
+                    !WRITTEN_NUMBER.matcher(value.asText()).matches(),
+                    path,
+                    "a number without quotes, because a string stands for the bytes of a decimal",
+                    value);
             int most = decimal.getPrecision();
             boolean fits = Decimals.show(bytes, 0)
                     .filter(number -> number.decimalValue().precision() <= most)

@@ -126,11 +126,20 @@ class StandardAvroTest {
         assertThatThrownBy(() -> codec("'int'").encode(json(number), false)).isInstanceOf(UnfitData.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"12.34", "7", "-0.5", "+.5", "12,34", "1,200.5", "1e3", " 12.34 "})
+    void refusesADecimalsNumberInQuotes(String number) {
+        PlainCodec price = codec("{'type':'bytes','logicalType':'decimal','precision':38,'scale':2}");
+
+        assertThatThrownBy(() -> price.encode(json("'" + number + "'"), true))
+                .hasMessageContaining("a number without quotes");
+    }
+
     @Test
-    void refusesOnRequestBytesBeyondTheirPrecision() {
+    void refusesBytesBeyondTheirPrecision() {
         PlainCodec price = codec("{'type':'bytes','logicalType':'decimal','precision':9,'scale':2}");
 
-        assertThatThrownBy(() -> price.encode(json("'12.34'"), true)).hasMessageContaining("at most 9 digits");
+        assertThatThrownBy(() -> price.encode(json("'dozen'"), true)).hasMessageContaining("at most 9 digits");
         assertThat(price.encode(json("'\\u0004Ò'"), true)).isEqualTo(price.encode(json("12.34"), true));
         assertThat(price.encode(json("'12.34'"), false)).hasSize(5);
     }
